@@ -148,6 +148,34 @@ describe('while a leader is heard', () => {
   });
 });
 
+describe('two that ask for votes at the same moment', () => {
+  it('do not keep each other from leading: nobody has to wait for another timeout', () => {
+    const cluster = new Cluster({ size: 3, draw: () => 0 });
+    cluster.electThis('n3');
+    cluster.write('n3');
+    cluster.settle();
+    cluster.crash('n3');
+    cluster.tick('n1', 'n2');
+    expect(['n1', 'n2'].map((id) => cluster.node(id).view.role)).toEqual(['preCandidate', 'preCandidate']);
+    cluster.settle();
+    expect(cluster.leader?.id).toBe('n2');
+    expect(cluster.node('n1').view).toMatchObject({ role: 'follower', leader: 'n2' });
+  });
+
+  it('leave it to the one that may lead', () => {
+    const cluster = new Cluster({ size: 3, draw: () => 0 });
+    cluster.electThis('n3');
+    cluster.network.partition(['n1', 'n3'], ['n2']);
+    cluster.write('n3');
+    cluster.settle();
+    cluster.network.mend();
+    cluster.crash('n3');
+    cluster.tick('n1', 'n2');
+    cluster.settle();
+    expect(cluster.leader?.id).toBe('n1');
+  });
+});
+
 describe('terms that differ', () => {
   it('a refused pre-vote tells the later term, and the candidate takes it (edge case 12)', () => {
     const late = new Lone({ term: 10 });

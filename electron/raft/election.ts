@@ -102,8 +102,19 @@ function startElection(server: Server, transfer: boolean): void {
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
   const granted = request.term > server.term && !refuses(server, from, request);
+  if (granted) giveWay(server, from);
   // A grant echoes the term that was asked for; a refusal tells the own one, which may be newer.
   send(server, from, { type: 'preVoteReply', term: granted ? request.term : server.term, granted });
+}
+
+/**
+ * Who lost their leader at the same moment may ask at the same moment, and then each would vote for itself, and nobody lead for
+ * another timeout. Of two that would both grant, the one whose id comes first leaves it to the other. That one's question comes
+ * before its grant: where two are left of three, neither begins an election that the other has begun. (Of five, others may
+ * still have granted both.)
+ */
+function giveWay(server: Server, to: NodeId): void {
+  if (server.role === 'preCandidate' && server.id < to) becomeFollower(server, server.term, null);
 }
 
 export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'preVoteReply'>): void {
