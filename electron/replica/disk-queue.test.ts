@@ -39,7 +39,6 @@ describe('the disk queue', () => {
   it('covers all that gathered during one fsync with the next, and reports in order', async () => {
     const written: number[] = [];
     const durable: number[] = [];
-    let idle = 0;
     let release: () => void = () => undefined;
     const storage = {
       append: async ({ entries }: Append) => {
@@ -50,7 +49,6 @@ describe('the disk queue', () => {
     const queue = new DiskQueue(storage, () => 0, {
       written: () => undefined,
       durable: (write) => durable.push(write),
-      idle: () => idle++,
       failed: (cause) => expect.fail(String(cause)),
     });
     queue.push({ ...append(1, 1, 1), write: 1 });
@@ -58,18 +56,17 @@ describe('the disk queue', () => {
     await Promise.resolve();
     queue.push({ ...append(2, 1, 1), write: 2 });
     queue.push({ ...append(3, 2, 1), write: 3 });
-    expect([durable, idle, queue.isBusy]).toEqual([[], 0, true]);
+    expect([durable, queue.isBusy]).toEqual([[], true]);
     release();
     await queue.idle();
     expect(written).toEqual([1, 3]);
     expect(durable).toEqual([1, 3]);
-    expect([idle, queue.isBusy]).toEqual([1, false]);
+    expect(queue.isBusy).toBe(false);
   });
 
   it('never mixes what waits with what follows a snapshot that took its place', async () => {
     const written: Append[] = [];
     const durable: number[] = [];
-    let idle = 0;
     let release: () => void = () => undefined;
     const storage = {
       append: async (given: Append) => {
@@ -80,7 +77,6 @@ describe('the disk queue', () => {
     const queue = new DiskQueue(storage, () => 0, {
       written: () => undefined,
       durable: (write) => durable.push(write),
-      idle: () => idle++,
       failed: (cause) => expect.fail(String(cause)),
     });
     queue.push({ ...append(1, 1, 1), write: 1 });
@@ -94,7 +90,7 @@ describe('the disk queue', () => {
     release();
     await queue.idle();
     expect(written).toEqual([append(1, 1, 1), append(101, 2, 3)]);
-    expect([durable, idle]).toEqual([[1, 4], 1]);
+    expect(durable).toEqual([1, 4]);
   });
 
   it('writes nothing more after a failure and reports nothing durable (edge case 33)', async () => {
@@ -110,7 +106,6 @@ describe('the disk queue', () => {
     const queue = new DiskQueue(storage, () => 0, {
       written: () => undefined,
       durable: (write) => durable.push(write),
-      idle: () => expect.fail('it is not'),
       failed: (cause) => failures.push(cause),
     });
     queue.push({ ...append(1, 1, 1), write: 1 });

@@ -16,8 +16,6 @@ export function merge(earlier: Append, later: Append): Append {
 export type DiskEvents = Readonly<{
   /** Called with the newest write number that is on disk, with all before it. */
   durable: (write: number) => void;
-  /** Nothing is under way or waits any more. */
-  idle: () => void;
   /** How long one write took. */
   written: (ms: number) => void;
   /** Called once; after it nothing is written any more. */
@@ -80,7 +78,6 @@ export class DiskQueue {
         this.#on.durable(write);
       }
       this.#busy = null;
-      this.#on.idle();
     } catch (cause) {
       // #busy stays set: a store whose write failed takes no more (an fsync is never tried again).
       this.#on.failed(cause);

@@ -26,6 +26,7 @@ export function carryOut(parts: Parts, effect: Effect): void {
     case 'notReadable':
       return outbox.reads.notReadable(effect.ref, parts.now());
     case 'leadership':
+      proposals.leaderChanged();
       return parts.leadership(effect.leader, effect.term);
     case 'sendSnapshotChunk':
       return later(parts, readChunk(storage, effect), (message) => {

@@ -72,7 +72,8 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     clock,
     ...{ tick: timing.tick, silence: timing.election - timing.heartbeat },
     // Who waits for an answer is given up on time, and for a disk that hangs only so long.
-    calm: () => (outbox.waiting === 0 && !disk.isBusy ? driver.view().calmTicks : 1),
+    calm: () =>
+      outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? driver.view().calmTicks : 1,
     work: whole.tick,
     rest: () => state.rest(),
     late: (ms) => meters.late(ms),
@@ -80,10 +81,9 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
   const disk = new DiskQueue(storage, now, {
     written: (ms) => meters.written(ms),
     durable: (write) => driver.input({ type: 'persisted', write }),
-    idle: () => proposals.release(),
     failed,
   });
-  const proposals = new Proposals({ propose: whole.propose, isWriting: () => disk.isBusy });
+  const proposals = new Proposals(whole.propose);
   const comparison = new Comparison({
     id,
     links,

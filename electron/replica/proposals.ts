@@ -1,8 +1,7 @@
 /**
- * Bodies that wait to be appended by this node as leader. All that arrive in one turn of the event loop, or while this
- * node's disk is at work, become one proposal, so they share messages and an fsync (dissertation §10.2.2): what comes
- * in meanwhile would wait for the next fsync anyway, and each proposal costs every node the same, however much is in it.
- * A disk that is slower than those of a majority holds nobody up: they have done then, and wait for more.
+ * Bodies that wait to be appended by this node as leader. All that arrive in one turn of the event loop, or while what was
+ * proposed before is on its way to the disks of a majority, become one proposal, so they share messages and an fsync
+ * (dissertation §10.2.2): each proposal costs every node the same, however much is in it.
  */
 import type { Index, NodeId } from '../raft/types.ts';
 import type { Proposal } from './envelope.ts';
@@ -12,27 +11,26 @@ export type Rejected = () => void;
 
 type Waiting = Readonly<{ bodies: readonly Proposal[]; rejected: Rejected; asker: NodeId | null }>;
 
-export type ProposalsOptions = Readonly<{
-  /** Hands the bodies to the core under a reference; called once a turn at most, outside of `add`. @param askers who wait */
-  propose: (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
-  /** Whether this node's disk is at work. */
-  isWriting: () => boolean;
-}>;
+/** Hands bodies to the core under a reference; called once a turn at most, outside of `add`. @param askers who wait for them */
+export type Propose = (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
 
 export class Proposals {
-  readonly #propose: ProposalsOptions['propose'];
-  readonly #isWriting: () => boolean;
+  readonly #propose: Propose;
   #waiting: Waiting[] = [];
   readonly #proposed = new Map<number, readonly Waiting[]>();
-  /** What waits does so for the disk. */
+  /** What waits does so for what was proposed before. */
   #held = false;
-  /** The last entry of what was proposed. */
-  #last: Index = 0;
+  /** The last entry of that; null: it is committed, or nobody appended it. */
+  #uncommitted: Index | null = null;
+  #ticks = 0;
+  /** When that was proposed, in ticks. */
+  #since = 0;
+  /** It took longer than a tick the last time: what waits for slow disks would miss their next write, too. */
+  #isSlow = false;
   #nextRef = 1;
 
-  constructor({ propose, isWriting }: ProposalsOptions) {
+  constructor(propose: Propose) {
     this.#propose = propose;
-    this.#isWriting = isWriting;
   }
 
   /** Bodies that are held back. */
@@ -46,35 +44,43 @@ export class Proposals {
     if (this.#waiting.length === 1) setImmediate(() => this.#look());
   }
 
-  /**
-   * To be called when this node's disk has done what it was asked for, and with every tick: one that takes longer keeps
-   * nobody waiting, since the others' may be enough for a majority.
-   */
+  /** To be called with every tick: what takes longer keeps nobody waiting. */
   release(): void {
+    this.#ticks += 1;
     if (this.#held) this.#flush();
   }
 
   /** The core appended them. @param last the last entry of them */
   proposed(ref: number, last: Index): void {
     this.#proposed.delete(ref);
-    this.#last = last;
+    this.#uncommitted = last;
+    this.#since = this.#ticks;
   }
 
   /** The entries up to there are on the disks of a majority. */
   committed(index: Index): void {
-    if (index >= this.#last) this.release();
+    if (this.#uncommitted === null || index < this.#uncommitted) return;
+    this.#uncommitted = null;
+    this.#isSlow = this.#ticks - this.#since > 1;
+    if (this.#held) this.#flush();
+  }
+
+  /** Another leads, or this node anew: what was proposed before may never be committed. */
+  leaderChanged(): void {
+    this.#uncommitted = null;
   }
 
   /** The core refused them. */
   notProposed(ref: number): void {
     const batch = this.#proposed.get(ref) ?? [];
     this.#proposed.delete(ref);
+    this.#uncommitted = null;
     for (const { rejected } of batch) rejected();
   }
 
   #look(): void {
-    if (this.#isWriting()) this.#held = true;
-    else this.#flush();
+    if (this.#uncommitted === null || this.#isSlow) this.#flush();
+    else this.#held = true;
   }
 
   #flush(): void {
