@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Activity, Job } from '../../shared/domain/model.ts';
+import { drain } from '../../shared/domain/steps.ts';
 import { fresh } from '../../shared/domain/versions.ts';
 import { assertWhole, SegmentedArchive } from './archives.ts';
 import { Digest } from './digest.ts';
@@ -44,6 +45,24 @@ describe('an archive', () => {
         for (const [position, one] of all.entries()) expect(filed.at(position)).toEqual(one);
         for (const { id } of all) expect(filed.get(id)).toEqual(all.findLast((one) => one.id === id));
         expect([filed.at(all.length), filed.get('0'), filed.has('0')]).toEqual([undefined, undefined, false]);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it('comes to the same where records are written before they are added, and where some of those never are', () => {
+    fc.assert(
+      fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, together, lost) => {
+        const [plain, ahead] = [archive(), archive()];
+        for (const one of all) plain.filed.add(one);
+        for (let at = 0; at < all.length; at += together) {
+          const batch = all.slice(at, at + together);
+          const never = Array.from({ length: lost }, () => record('lost', '.'.repeat(50_000)));
+          drain(ahead.filed.write([...batch, ...never]));
+          for (const one of batch) ahead.filed.add(one);
+        }
+        expect(ahead.filed.freeze()).toEqual(plain.filed.freeze());
+        expect(ahead.digest.toString()).toBe(plain.digest.toString());
       }),
       { numRuns: 30 },
     );

@@ -5,18 +5,16 @@
  * from the records alone, so every node seals the same.
  */
 import { hash } from 'node:crypto';
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { inflateRawSync } from 'node:zlib';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
 import type { Filed } from '../../shared/domain/tables.ts';
 import { packedText, unpacked } from '../../shared/domain/versions.ts';
 import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
+import { isFull, Packing } from './packing.ts';
 import { Slabs } from './slabs.ts';
 
-/** A segment is full with whichever comes first; what it costs to pack one is a few milliseconds. */
-const SEGMENT_RECORDS = 256;
-const SEGMENT_CHARACTERS = 96 * 1024;
 /** Unpacked segments that are kept: reading on where one was costs nothing. */
 const KEPT = 4;
 
@@ -69,6 +67,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   readonly #positions = new Map<string, number>();
   readonly #unpacked = new Map<Segment, readonly string[]>();
   readonly #written = new WeakMap<Archived[A], string>();
+  readonly #packing = new Packing();
 
   constructor(name: A, items: Items) {
     this.#name = name;
@@ -120,9 +119,22 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     return { first: segment.first, text: lines === segment.count ? text : firstLines(text, lines) };
   }
 
-  /** Puts a record into words that will be added soon: of many, each can have a turn of its own. */
-  write(record: Archived[A]): void {
-    this.#written.set(record, lineOf(this.#name, record));
+  /**
+   * Puts records into words that will be added next, and packs the segments that they fill, in steps: of many, each can have
+   * a turn of its own.
+   */
+  write(records: readonly Archived[A][]): Generator<undefined, void> {
+    const lines = linesOf(this.#open);
+    const filling = { first: this.#sealed, lines, characters: this.#openCharacters };
+    return this.#packing.expect(this.#linesFor(records), filling);
+  }
+
+  *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
+    for (const record of records) {
+      const line = lineOf(this.#name, record);
+      this.#written.set(record, line);
+      yield line;
+    }
   }
 
   add(record: Archived[A]): void {
@@ -161,21 +173,16 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     }
     this.#open.push(record);
     this.#openCharacters += line.length + 1;
-    if (this.#open.length >= SEGMENT_RECORDS || this.#openCharacters >= SEGMENT_CHARACTERS) this.#close();
+    if (isFull(this.#open.length, this.#openCharacters)) this.#close();
   }
 
   /** The open records become a segment. */
   #close(): void {
     const first = this.#sealed;
     for (const record of this.#open) this.#items.remove(record);
-    const text = linesOf(this.#open).join('\n');
-    const segment = {
-      first,
-      count: this.#open.length,
-      ids: this.#openIds,
-      sha256: hash('sha256', text),
-      bytes: deflateRawSync(text, { level: 3 }),
-    };
+    const lines = linesOf(this.#open);
+    const { sha256, bytes } = this.#packing.pack(first, lines);
+    const segment = { first, count: lines.length, ids: this.#openIds, sha256, bytes };
     this.#open = [];
     this.#openIds = [];
     this.#openCharacters = 0;

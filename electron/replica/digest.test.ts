@@ -10,7 +10,7 @@ const text = fc.oneof(fc.constantFrom('a', 'b', 'c'), fc.string({ unit: 'binary'
 const step = fc.oneof(
   fc.record({ add: text }),
   fc.record({ remove: fc.nat() }),
-  fc.constant('look' as const),
+  fc.constantFrom('look' as const, 'make room' as const),
 );
 
 describe('the digest', () => {
@@ -22,6 +22,7 @@ describe('the digest', () => {
         for (const one of steps) {
           // Whoever looks changes nothing.
           if (one === 'look') digest.toString();
+          else if (one === 'make room') digest.makeRoom(2).next();
           else if ('add' in one) {
             const item = itemOf(() => one.add);
             digest.add(item);

@@ -10,6 +10,8 @@ const LIMB = 2 ** 32;
 
 /** Items that wait to be hashed at most: what the sum costs whoever asks for it, some 4 ms. */
 const WAITING = 2_048;
+/** Those that were dealt with are cut off when they are so many. */
+const MAX_DONE = 4_096;
 
 export class HashSum {
   readonly #limbs = new Uint32Array(LIMBS);
@@ -65,6 +67,8 @@ export class Digest implements Items {
    * (an answer once it was seen, an activity once its segment is full): it is never hashed, nor even put into words.
    */
   #waiting: Item[] = [];
+  /** How many at its front are dealt with. */
+  #done = 0;
 
   constructor(mostWaiting = WAITING) {
     this.#mostWaiting = mostWaiting;
@@ -72,7 +76,7 @@ export class Digest implements Items {
 
   add(item: Item): void {
     this.#waiting.push(item);
-    if (this.#waiting.length > this.#mostWaiting) this.#makeRoom();
+    if (this.#left() > this.#mostWaiting) this.#countOldest();
   }
 
   remove(item: Item): void {
@@ -80,25 +84,37 @@ export class Digest implements Items {
     item.isGone = true;
   }
 
+  /** Hashes what waits, one by one, until so many more fit: then nothing is left to do when they come, or the sum is asked for. */
+  *makeRoom(items = this.#mostWaiting): Generator<undefined, void> {
+    const enough = Math.max(0, this.#mostWaiting - items);
+    while (this.#left() > enough) {
+      this.#countOldest();
+      yield;
+    }
+  }
+
   /** 64 hexadecimal digits. */
   toString(): string {
-    for (const item of this.#waiting) this.#count(item);
-    this.#waiting = [];
+    while (this.#left() > 0) this.#countOldest();
     return this.#sum.toString();
   }
 
-  /** The older half is hashed, where there is as much that has not gone. */
-  #makeRoom(): void {
-    const left = this.#waiting.filter((item) => !item.isGone);
-    const most = this.#mostWaiting >> 1;
-    for (const item of left.splice(0, left.length - most)) this.#count(item);
-    this.#waiting = left;
+  /** How many wait, but for those at the front that have gone: they cost nothing. */
+  #left(): number {
+    while (this.#waiting[this.#done]?.isGone === true) this.#done += 1;
+    if (this.#done >= MAX_DONE || this.#done === this.#waiting.length) {
+      this.#waiting = this.#waiting.slice(this.#done);
+      this.#done = 0;
+    }
+    return this.#waiting.length - this.#done;
   }
 
-  #count(item: Item): void {
-    if (item.isGone) return;
+  #countOldest(): void {
+    const item = this.#waiting[this.#done];
+    if (item === undefined) return;
     item.hash = hashOf(item.text());
     this.#sum.add(item.hash);
+    this.#done += 1;
   }
 }
 

@@ -49,7 +49,7 @@ export class LocalState {
     this.#every = every;
     this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on);
     this.#queue = new ApplyQueue({
-      prepare: (entry) => this.#machine.prepare(entry),
+      prepare: (entry) => this.#prepare(entry),
       applyEntry: (entry) => this.#apply(entry),
       restore: (snapshot, goOn) => this.#restore(snapshot, goOn),
       afterSlice: () => this.#afterSlice(),
@@ -96,6 +96,15 @@ export class LocalState {
     this.#on.behind(isBehind);
   }
 
+  *#prepare(entry: Entry): Generator<undefined, void> {
+    if (this.#isCheckpoint(entry)) yield* this.#machine.prepareDigest();
+    yield* this.#machine.prepare(entry);
+  }
+
+  #isCheckpoint({ index }: Entry): boolean {
+    return index % this.#every.digestEntries === 0;
+  }
+
   #apply(entry: Entry): void {
     // A snapshot was loaded that is newer than the one that this entry followed.
     if (entry.index <= this.#machine.index) return;
@@ -105,8 +114,7 @@ export class LocalState {
     for (const change of changes) this.#batch.changes.push(change);
     for (const filing of filings) this.#batch.filings.push(filing);
     if (answer !== null) this.#on.outcome(answer.session, answer.seq, answer.outcome, entry.index);
-    if (entry.index % this.#every.digestEntries === 0)
-      this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
+    if (this.#isCheckpoint(entry)) this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
   }
 
   /** Storage gives its newest snapshot: that asked for, or one that came in since. */

@@ -9,7 +9,14 @@ import { canonical } from '../../shared/domain/canonical.ts';
 import { lowered, type OldCommand } from '../../shared/domain/commands-v2.ts';
 import type { Actor, Meta } from '../../shared/domain/answers.ts';
 import { lean } from '../../shared/domain/lean.ts';
-import type { Change, Entities, Filing, LiveState, TableName } from '../../shared/domain/model.ts';
+import type {
+  ArchiveName,
+  Change,
+  Entities,
+  Filing,
+  LiveState,
+  TableName,
+} from '../../shared/domain/model.ts';
 import { ARCHIVES, TABLES } from '../../shared/domain/model.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 import { FIRST_VERSION } from '../../shared/domain/versions.ts';
@@ -50,8 +57,10 @@ export type Frozen = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>
 
 /** Characters of an entry that may be a batch of several commands, each of which may make a hundred spools. */
 const LARGE = 1_000;
+/** What a command does, and its hash, where it has a key. */
+type WorkedOut = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was read, and perhaps worked out, before it is applied. */
-type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; done?: Done }>;
+type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; workedOut?: WorkedOut }>;
 
 const NO_CHANGES: Pick<Applied, 'changes' | 'filings'> = { changes: [], filings: [] };
 const nothing = ({ index }: Readonly<{ index: Index }>): Applied => ({ index, ...NO_CHANGES, answer: null });
@@ -131,11 +140,20 @@ export class Machine {
     yield;
     const meta = this.#metaOf(index, envelope.at, envelope.body);
     const done = yield* applyBatch(this.#tables, envelope.body.command, meta);
-    for (const { archive, entity } of done.filings) {
-      (this.#archives[archive] as SegmentedArchive<typeof archive>).write(entity);
-      yield;
+    for (const name of ARCHIVES) {
+      const records = done.filings.filter(({ archive }) => archive === name).map(({ entity }) => entity);
+      yield* (this.#archives[name] as SegmentedArchive<ArchiveName>).write(records);
     }
-    this.#prepared = { entry, envelope, done };
+    yield* this.#digest.makeRoom(done.changes.length + done.filings.length);
+    const { key, command } = envelope.body;
+    const hash = key === undefined ? undefined : commandHash(lean(command));
+    this.#prepared = { entry, envelope, workedOut: { done, hash } };
+    yield;
+  }
+
+  /** To be taken before an entry after which the digest is asked for: then that costs nothing to speak of. */
+  prepareDigest(): Generator<undefined, void> {
+    return this.#digest.makeRoom();
   }
 
   /**
@@ -164,7 +182,7 @@ export class Machine {
         this.#advance(entry);
         return envelope === null
           ? nothing(entry)
-          : this.#applyEnvelope(entry.index, envelope, prepared?.done);
+          : this.#applyEnvelope(entry.index, envelope, prepared?.workedOut);
       }
     }
   }
@@ -175,8 +193,8 @@ export class Machine {
     this.#prepared = null;
   }
 
-  /** @param prepared what its command does, where that is known already */
-  #applyEnvelope(index: Index, { at, age, body, said }: Envelope, prepared?: Done): Applied {
+  /** @param workedOut where that is known already */
+  #applyEnvelope(index: Index, { at, age, body, said }: Envelope, workedOut?: WorkedOut): Applied {
     // A new leader may not have applied its predecessor's last entries when it stamps: age never goes back.
     this.#age = Math.max(this.#age, age);
     if (body.type === 'open') {
@@ -198,19 +216,19 @@ export class Machine {
         return answer;
       }
       const { answer, changes, filings } =
-        prepared ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
+        workedOut?.done ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
       done = { changes, filings };
       this.#commit(changes, filings);
       return answer;
     };
     const outcome = this.#sessions.once(body.session, body.seq, body.low, this.#age, () =>
-      this.#once(body, said ?? body.command, run),
+      this.#once(body, said ?? body.command, run, workedOut?.hash),
     );
     return { index, ...done, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
-  /** @param said the command as it counts for its key */
-  #once({ key, command }: Run, said: LogCommand | OldCommand, run: () => LogAnswer): Outcome {
+  /** @param said the command as it counts for its key @param hash of it, where that is known already */
+  #once({ key, command }: Run, said: LogCommand | OldCommand, run: () => LogAnswer, hash?: string): Outcome {
     if (key === undefined) return { kind: 'answered', answer: run() };
     if (isRosterCommand(command) || said !== command)
       return this.#keys.once(key, commandHash(said), this.#age, run);
@@ -218,7 +236,7 @@ export class Machine {
       const old = lowered(command);
       return old && commandHash(old);
     };
-    return this.#keys.once(key, commandHash(lean(command)), this.#age, run, earlier);
+    return this.#keys.once(key, hash ?? commandHash(lean(command)), this.#age, run, earlier);
   }
 
   #metaOf(index: Index, at: number, run: Run): Meta {

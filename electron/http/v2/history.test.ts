@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ChangeBatch, Watcher, Workstation } from '../../workstation-interface.ts';
 import { type Frame, History, HISTORY } from './history.ts';
 import { job } from './testing/tables.ts';
@@ -75,9 +75,27 @@ describe('the newest changes', () => {
       bytes += frame?.bytes.length ?? 0;
     expect(bytes).toBeGreaterThan(90_000);
     expect(bytes).toBeLessThan(101_000);
-    put(1_000, 1_001, 1_000);
-    expect(history.next(1_000)).toBe('gone');
-    expect(history.next(1_001)).toBeNull();
+  });
+
+  it('of which many come together are told in their turn, once they are in words', async () => {
+    const history = new History(workstation);
+    let told = 0;
+    history.listen(() => (told += 1));
+    put(10, 11, 1_000);
+    put(11, 12);
+    // Whoever follows waits for them, and has not to begin anew.
+    expect([history.index, history.reaches(10), history.next(10)]).toEqual([12, true, null]);
+    await vi.waitFor(() => expect(dataOf(history.next(10))).toEqual(batch(10, 11, 1_000)));
+    expect(told).toBe(2);
+  });
+
+  it('of which too many come together are not kept', async () => {
+    const history = new History(workstation, { changes: 10_000, bytes: 100_000 });
+    put(10, 11, 10_001);
+    expect(history.next(10)).toBe('gone');
+    put(11, 12, 1_000);
+    await vi.waitFor(() => expect(history.next(11)).toBe('gone'));
+    expect(history.next(12)).toBeNull();
   });
 
   it('that change nothing count, too', () => {

@@ -1,12 +1,41 @@
 /** The newest changes, kept so that somebody who was away for a moment goes on where it was. */
+import { inSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
 /** What is kept at most; the oldest goes first. */
 export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
 export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
 
-/** One batch as the bytes of its event. */
-export type Frame = Readonly<{ from: number; to: number; changes: number; bytes: Buffer }>;
+/** One batch, and its event. */
+type Kept = {
+  readonly from: number;
+  readonly to: number;
+  /** One that changes nothing counts, too, or there could be any number of them. */
+  readonly changes: number;
+  /** Null until it is in words, and once it is gone. */
+  bytes: Buffer | null;
+  isGone: boolean;
+};
+export type Frame = Readonly<{ to: number; bytes: Buffer }>;
+
+/** A batch with more changes is put into words in slices: an import's takes longer than others should wait. */
+const AT_ONCE = 200;
+
+const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
+
+/** The same as `JSON.stringify` gives, record by record. */
+function* inSteps({ from, to, changes, filings }: ChangeBatch): Generator<undefined, string> {
+  let data = `{"from":${from},"to":${to}`;
+  for (const [name, list] of Object.entries({ changes, filings })) {
+    data += `,"${name}":[`;
+    for (const [i, record] of list.entries()) {
+      data += (i === 0 ? '' : ',') + JSON.stringify(record);
+      yield;
+    }
+    data += ']';
+  }
+  return `${data}}`;
+}
 
 /** Frames that are gone from the front are cut off when they are so many. */
 const MAX_GONE = 1_024;
@@ -16,7 +45,7 @@ export class History {
   readonly #limits: HistoryLimits;
   readonly #listeners = new Set<() => void>();
   readonly #unwatch: () => void;
-  #frames: Frame[] = [];
+  #frames: Kept[] = [];
   /** How many at the front are gone. */
   #gone = 0;
   #changes = 0;
@@ -48,12 +77,19 @@ export class History {
 
   /** Whether everything after that index is here, and of the same state. */
   reaches(index: number): boolean {
-    return index > this.#doubtful && this.next(index) !== 'gone';
+    return index > this.#doubtful && (index === this.#index || this.#after(index) !== undefined);
   }
 
   /** What follows that index: null where nothing does yet, 'gone' where it is not here (any more). */
   next(index: number): Frame | null | 'gone' {
     if (index === this.#index) return null;
+    const frame = this.#after(index);
+    if (frame === undefined) return 'gone';
+    const { to, bytes } = frame;
+    return bytes && { to, bytes };
+  }
+
+  #after(index: number): Kept | undefined {
     let [low, high] = [this.#gone, this.#frames.length];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -62,7 +98,7 @@ export class History {
     }
     const frame = this.#frames[low];
     // Between the ends of a batch nobody can go on: which of its changes came when is not told.
-    return frame?.from === index ? frame : 'gone';
+    return frame?.from === index ? frame : undefined;
   }
 
   /** Called after each batch and reset; returns how to stop. */
@@ -83,20 +119,24 @@ export class History {
       this.#restart();
       return;
     }
-    const told = { ...batch, from: this.#index };
-    const text = `id: ${batch.to}\nevent: change\ndata: ${JSON.stringify(told)}\n\n`;
-    const frame = {
-      from: this.#index,
-      to: batch.to,
-      // One that changes nothing counts, too, or there could be any number of them.
-      changes: Math.max(1, batch.changes.length + batch.filings.length),
-      bytes: Buffer.from(text),
-    };
+    const told = { from: this.#index, to: batch.to, changes: batch.changes, filings: batch.filings };
+    const changes = Math.max(1, told.changes.length + told.filings.length);
+    const frame: Kept = { from: told.from, to: told.to, changes, bytes: null, isGone: false };
     this.#frames.push(frame);
-    this.#changes += frame.changes;
-    this.#bytes += frame.bytes.length;
-    this.#index = batch.to;
+    this.#changes += changes;
+    this.#index = told.to;
     this.#trim();
+    if (frame.isGone) this.#tell();
+    else if (changes <= AT_ONCE) this.#written(frame, JSON.stringify(told));
+    else void inSlices(inSteps(told)).then((data) => this.#written(frame, data));
+  }
+
+  #written(frame: Kept, data: string): void {
+    if (!frame.isGone) {
+      frame.bytes = eventOf(frame.to, data);
+      this.#bytes += frame.bytes.length;
+      this.#trim();
+    }
     this.#tell();
   }
 
@@ -115,7 +155,9 @@ export class History {
       const oldest = this.#frames[this.#gone];
       if (oldest === undefined) return;
       this.#changes -= oldest.changes;
-      this.#bytes -= oldest.bytes.length;
+      this.#bytes -= oldest.bytes?.length ?? 0;
+      oldest.bytes = null;
+      oldest.isGone = true;
       this.#gone += 1;
     }
     if (this.#gone < MAX_GONE) return;
@@ -124,6 +166,7 @@ export class History {
   }
 
   #clear(): void {
+    for (const frame of this.#frames) frame.isGone = true;
     this.#frames = [];
     this.#gone = 0;
     this.#changes = 0;
