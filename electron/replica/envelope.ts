@@ -5,7 +5,8 @@
 import { z } from 'zod';
 import type { Answer } from '../../shared/domain/answers.ts';
 import { lifted, type OldCommand, OldCommandSchema } from '../../shared/domain/commands-v2.ts';
-import { type CommandInput, CommandSchema } from '../../shared/domain/commands.ts';
+import type { CommandInput } from '../../shared/domain/commands.ts';
+import { compiled, CompiledCommand } from '../../shared/domain/compiled.ts';
 import { lean } from '../../shared/domain/lean.ts';
 import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
@@ -20,7 +21,7 @@ export const Operator = z.string().max(80);
 const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64), session: SessionId });
 
 /** What a session may ask of the state machine: a change of the records, or of who belongs. */
-export const LogCommand = z.union([CommandSchema, RosterCommand]);
+export const LogCommand = z.union([CompiledCommand, RosterCommand]);
 export type LogCommand = z.output<typeof LogCommand>;
 /** The same as it may be asked for, before defaults. */
 export type LogInput = CommandInput | RosterCommand;
@@ -59,6 +60,7 @@ const stamps = {
   age: z.number().nonnegative(),
 };
 const Envelope = z.object({ ...stamps, body: Body });
+const compiledEnvelope = compiled(Envelope);
 /** `said`: the command as it counts for its key, where that is not the command itself. */
 export type Envelope = z.output<typeof Envelope> & Readonly<{ said?: OldCommand }>;
 
@@ -97,7 +99,7 @@ export function decodeEnvelope(data: string, version: number): Envelope | null {
   const value = decodeJson(data);
   refuseNewer(value);
   if (version <= FIRST_VERSION && versionOf(value) <= FIRST_VERSION) return decodeOld(value);
-  const parsed = Envelope.safeParse(value);
+  const parsed = compiledEnvelope().safeParse(value);
   return parsed.success ? parsed.data : null;
 }
 

@@ -9,6 +9,7 @@ import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.t
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
 import type { Failure, Push, Reply, RequestName, Results } from '../../shared/contract/protocol.ts';
 import { MAX_CHANGE_BYTES } from '../../shared/contract/limits.ts';
+import { compiled, CompiledCommand } from '../../shared/domain/compiled.ts';
 import { batchBytes } from '../../shared/transfer/file.ts';
 import { describe } from './describe.ts';
 import { failureOf } from './failures.ts';
@@ -47,6 +48,13 @@ const MAX_PLANS = 2;
 /** Requests that are answered in time and in turn. */
 type Answered = Exclude<RequestName, 'hello' | 'subscribe'>;
 
+const compiledEnvelope = compiled(Envelope);
+/** What programs ask for thousands of times a second. */
+const COMPILED: Partial<Record<Answered, () => z.ZodType>> = {
+  execute: compiled(Requests.execute.extend({ command: CompiledCommand })),
+  read: compiled(Requests.read),
+};
+
 /** The id of replies to messages in which none can be read. */
 export const NO_ID = -1;
 
@@ -73,18 +81,19 @@ export function createViewer(workstation: Workstation, build: string, port: View
       fail(id, 'unavailable', `More than ${MAX_PENDING} commands of this window wait for an answer.`);
       return;
     }
+    void answerWith(id, work);
+  };
+  const answerWith = async (id: number, work: () => Promise<Results[RequestName]>) => {
     pending += 1;
-    Promise.resolve()
-      .then(work)
-      .then((answer) => succeed(id, answer))
-      .catch((error: unknown) => {
-        const failure = failureOf(error);
-        if (failure.code === 'internal') log('A command of a console failed.', error);
-        fail(id, failure.code, failure.message);
-      })
-      .finally(() => {
-        pending -= 1;
-      });
+    try {
+      succeed(id, await work());
+    } catch (error) {
+      const failure = failureOf(error);
+      if (failure.code === 'internal') log('A command of a console failed.', error);
+      fail(id, failure.code, failure.message);
+    } finally {
+      pending -= 1;
+    }
   };
 
   /** One after the other, each sent before the next is read: a hundred pages, or plans, are many megabytes. */
@@ -132,7 +141,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
     },
   };
   const take = (id: number, request: Answered, params: unknown) => {
-    const parsed = Requests[request].safeParse(params);
+    const parsed = (COMPILED[request]?.() ?? Requests[request]).safeParse(params);
     // Each request with its own parameters, as the table says; the compiler cannot see that across a union.
     if (parsed.success) (answer[request] as (id: number, params: unknown) => void)(id, parsed.data);
     else fail(id, 'badRequest', describe(parsed.error));
@@ -141,7 +150,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
   return {
     receive(message) {
       if (closed) return;
-      const envelope = Envelope.safeParse(message);
+      const envelope = compiledEnvelope().safeParse(message);
       if (!envelope.success) {
         fail(idOf(message), 'badRequest', describe(envelope.error));
         return;

@@ -64,25 +64,28 @@ export type Command = SingleCommand | Batch;
 export type CommandInput = SingleInput | Readonly<{ type: 'batch'; commands: readonly SingleInput[] }>;
 export type Product = z.output<typeof product>;
 
-const options = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
+/** The schema of each command that does one thing, with its `type`. */
+export const OPTIONS = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
 
 /**
  * A command that does one thing, told apart by `type`. Unknown fields are dropped. (Made in a loop, which the compiler cannot
  * follow: that each entry of `Commands` got its own `type` is what the loop says.)
  */
-export const SingleSchema = z.discriminatedUnion('type', options as never) as unknown as z.ZodType<
+export const SingleSchema = z.discriminatedUnion('type', OPTIONS as never) as unknown as z.ZodType<
   SingleCommand,
   SingleInput
 >;
 
-const BatchSchema = z.object({
-  type: z.literal('batch'),
-  commands: z
-    .array(SingleSchema.refine(({ type }) => !ALONE.has(type), 'cannot be one of several'))
-    .min(1, 'must not be empty')
-    .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
-    .refine((commands) => madeBy(commands) <= MAX_MADE, `must make at most ${MAX_MADE} spools`),
-});
+/** Several commands, each of which is read by `single`. */
+export const batchOf = (single: typeof SingleSchema) =>
+  z.object({
+    type: z.literal('batch'),
+    commands: z
+      .array(single.refine(({ type }) => !ALONE.has(type), 'cannot be one of several'))
+      .min(1, 'must not be empty')
+      .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
+      .refine((commands) => madeBy(commands) <= MAX_MADE, `must make at most ${MAX_MADE} spools`),
+  });
 
 /** How many spools commands make: a few letters can ask for hundreds. */
 export function madeBy(commands: readonly SingleCommand[]): number {
@@ -91,6 +94,6 @@ export function madeBy(commands: readonly SingleCommand[]): number {
 
 /** Any command, or several at once. */
 export const CommandSchema = z.discriminatedUnion('type', [
-  ...options,
-  BatchSchema,
+  ...OPTIONS,
+  batchOf(SingleSchema),
 ] as never) as unknown as z.ZodType<Command, CommandInput>;

@@ -53,7 +53,7 @@ export class Draft {
 
   /** The next command of a batch begins. */
   mark(): void {
-    this.#touched.clear();
+    if (this.#touched.size > 0) this.#touched.clear();
   }
 
   /** What the command under way changed, in the order in which it first did. */
