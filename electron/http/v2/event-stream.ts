@@ -80,7 +80,8 @@ export function streamEvents(response: ServerResponse, history: History, options
         await ownTurn();
       }
     }
-    isFollowing = true;
+    // What it missed may still be put into words.
+    isFollowing ||= at === history.index;
     isPumping = false;
   };
   const go = () => {

@@ -86,7 +86,17 @@ describe('the newest changes', () => {
     // Whoever follows waits for them, and has not to begin anew.
     expect([history.index, history.reaches(10), history.next(10)]).toEqual([12, true, null]);
     await vi.waitFor(() => expect(dataOf(history.next(10))).toEqual(batch(10, 11, 1_000)));
-    expect(told).toBe(2);
+    expect(told).toBe(3);
+  });
+
+  it('are put into words when somebody asks for them, and once for all who do', () => {
+    const history = new History(workstation);
+    const toJSON = vi.fn(() => job('J1'));
+    const entity = { ...job('J1'), toJSON };
+    watcher.changes({ ...batch(10, 11), changes: [{ table: 'jobs', id: 'J1', entity }] });
+    expect(toJSON).not.toHaveBeenCalled();
+    expect(history.next(10)).toEqual(history.next(10));
+    expect(toJSON).toHaveBeenCalledOnce();
   });
 
   it('of which too many come together are not kept', async () => {

@@ -1,8 +1,11 @@
-/** The newest changes, kept so that somebody who was away for a moment goes on where it was. */
+/**
+ * The newest changes, kept so that somebody who was away for a moment goes on where it was. They are put into words when the
+ * first one asks for them: on most workstations nobody ever does.
+ */
 import { inSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
-/** What is kept at most; the oldest goes first. */
+/** What is kept at most; the oldest goes first. `bytes`: of what was put into words. */
 export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
 export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
 
@@ -12,6 +15,8 @@ type Kept = {
   readonly to: number;
   /** One that changes nothing counts, too, or there could be any number of them. */
   readonly changes: number;
+  /** Null once somebody has asked for it, or it is gone. */
+  batch: ChangeBatch | null;
   /** Null until it is in words, and once it is gone. */
   bytes: Buffer | null;
   isGone: boolean;
@@ -85,6 +90,8 @@ export class History {
     if (index === this.#index) return null;
     const frame = this.#after(index);
     if (frame === undefined) return 'gone';
+    this.#write(frame);
+    if (frame.isGone) return 'gone';
     const { to, bytes } = frame;
     return bytes && { to, bytes };
   }
@@ -121,23 +128,31 @@ export class History {
     }
     const told = { from: this.#index, to: batch.to, changes: batch.changes, filings: batch.filings };
     const changes = Math.max(1, told.changes.length + told.filings.length);
-    const frame: Kept = { from: told.from, to: told.to, changes, bytes: null, isGone: false };
+    const frame: Kept = { from: told.from, to: told.to, changes, batch: told, bytes: null, isGone: false };
     this.#frames.push(frame);
     this.#changes += changes;
     this.#index = told.to;
     this.#trim();
-    if (frame.isGone) this.#tell();
-    else if (changes <= AT_ONCE) this.#written(frame, JSON.stringify(told));
-    else void inSlices(inSteps(told)).then((data) => this.#written(frame, data));
+    this.#tell();
+  }
+
+  /** Puts it into words, unless that is done or under way. */
+  #write(frame: Kept): void {
+    const { batch } = frame;
+    if (batch === null) return;
+    frame.batch = null;
+    if (frame.changes <= AT_ONCE) return this.#written(frame, JSON.stringify(batch));
+    void inSlices(inSteps(batch)).then((data) => {
+      this.#written(frame, data);
+      this.#tell();
+    });
   }
 
   #written(frame: Kept, data: string): void {
-    if (!frame.isGone) {
-      frame.bytes = eventOf(frame.to, data);
-      this.#bytes += frame.bytes.length;
-      this.#trim();
-    }
-    this.#tell();
+    if (frame.isGone) return;
+    frame.bytes = eventOf(frame.to, data);
+    this.#bytes += frame.bytes.length;
+    this.#trim();
   }
 
   /** The state is another one. */
@@ -156,6 +171,7 @@ export class History {
       if (oldest === undefined) return;
       this.#changes -= oldest.changes;
       this.#bytes -= oldest.bytes?.length ?? 0;
+      oldest.batch = null;
       oldest.bytes = null;
       oldest.isGone = true;
       this.#gone += 1;
