@@ -5,6 +5,8 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import type { Workstation } from '../workstation-interface.ts';
 import { pathOf } from './guard.ts';
+import { inOneWrite } from './one-write.ts';
+import { readInTurns } from './read-in-turns.ts';
 import type { Log } from '../viewer/log.ts';
 import { rawRefusal, type Refused, unknownRoute } from './refused.ts';
 import { createTextViewer } from '../viewer/text.ts';
@@ -33,8 +35,6 @@ export function serveSockets(
     noServer: true,
     maxPayload: MAX_TEXT_LENGTH,
     perMessageDeflate: false,
-    // One message a turn: thousands of small ones fit into one read, and together would hold the event loop.
-    allowSynchronousEvents: false,
   });
 
   /** Whether a socket said anything since the last ping: its pong may lie behind much that is not read yet. */
@@ -43,6 +43,7 @@ export function serveSockets(
     answered.set(socket, true);
     for (const sign of ['pong', 'message']) socket.on(sign, () => answered.set(socket, true));
     serve(socket, stream, workstation, build, log);
+    readInTurns(stream);
   };
 
   server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
@@ -102,21 +103,10 @@ function portOf(socket: WebSocket, stream: Duplex): TextPort {
   };
   const isDrained = () => socket.bufferedAmount <= DRAINED_BYTES || socket.readyState !== socket.OPEN;
   socket.on('close', wake);
-  // What is said in one go (a batch of changes answers many at once) leaves in one write.
-  let gathering = false;
-  const gather = () => {
-    if (gathering) return;
-    gathering = true;
-    stream.cork();
-    process.nextTick(() => {
-      gathering = false;
-      stream.uncork();
-    });
-  };
   return {
     send(text) {
       if (socket.readyState !== socket.OPEN) return;
-      gather();
+      inOneWrite(stream);
       socket.send(text, () => {
         if (isDrained()) wake();
       });

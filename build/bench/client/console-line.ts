@@ -1,13 +1,17 @@
 /** A console's connection to a workstation, as a load needs it: many requests at once, nothing subscribed. */
+import type { Writable } from 'node:stream';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
+import { inOneWrite } from '../../../electron/http/one-write.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 
-const Reply = z.object({
-  id: z.number(),
-  result: z.unknown().optional(),
-  error: z.object({ code: z.string(), message: z.string() }).optional(),
-});
+const Reply = z.compile(
+  z.object({
+    id: z.number(),
+    result: z.unknown().optional(),
+    error: z.object({ code: z.string(), message: z.string() }).optional(),
+  }),
+);
 
 /** Answered with an error, or the connection is gone. */
 export class NotDone extends Error {
@@ -25,10 +29,12 @@ type Waiting = Readonly<{ resolve: (result: unknown) => void; reject: (error: Er
 
 export class ConsoleLine {
   readonly #socket: WebSocket;
+  readonly #stream: Writable;
   readonly #waiting = new Map<number, Waiting>();
   #next = 0;
 
-  private constructor(socket: WebSocket) {
+  private constructor(socket: WebSocket, stream: Writable) {
+    this.#stream = stream;
     this.#socket = socket;
     socket.on('message', (data: Buffer) => this.#take(data));
     socket.on('close', () => this.#lost());
@@ -43,11 +49,11 @@ export class ConsoleLine {
       perMessageDeflate: false,
       skipUTF8Validation: true,
     });
-    await new Promise<void>((resolve, reject) => {
-      socket.once('open', () => resolve());
+    const stream = await new Promise<Writable>((resolve, reject) => {
+      socket.once('upgrade', (response) => socket.once('open', () => resolve(response.socket)));
       socket.once('error', reject);
     });
-    const line = new ConsoleLine(socket);
+    const line = new ConsoleLine(socket, stream);
     await line.ask('hello', { protocol: PROTOCOL_VERSION });
     return line;
   }
@@ -57,6 +63,8 @@ export class ConsoleLine {
     return new Promise((resolve, reject) => {
       const id = this.#next++;
       this.#waiting.set(id, { resolve, reject });
+      // As gRPC does for etcd's clients.
+      inOneWrite(this.#stream);
       this.#socket.send(JSON.stringify({ id, request, params }));
     });
   }
