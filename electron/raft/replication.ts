@@ -24,6 +24,8 @@ type When = 'at once' | 'with a tick';
 
 /** How often a learner is sent something from one batch to the next: a change at once, and that it counts. */
 const TURNS = 2;
+/** A voter that was sent something so often since the last batch will be sent more soon. */
+const BUSY_TURNS = 6;
 /** For each so many learners, a batch gathers what comes in within one more tick … */
 const LEARNERS_A_TICK = 5;
 /** … up to so many ticks. */
@@ -62,7 +64,7 @@ export function replicateTo(
         peer.inflight.push(sent);
       }
       // Nothing to carry, but the commit index is news.
-      if (isOwedCommit(server, peer) && (when === 'with a tick' || isToldAtOnce(server, to)))
+      if (isOwedCommit(server, peer) && (when === 'with a tick' || isToldAtOnce(server, to, peer)))
         sendAppend(server, to, peer, 'notice', already);
       if (peer.next !== next || peer.toldCommit !== toldCommit) peer.turns += 1;
     }
@@ -73,9 +75,14 @@ export function replicateTo(
 const isOwedCommit = ({ commit }: Server, { state, toldCommit, next }: PeerProgress) =>
   state === 'replicate' && toldCommit < Math.min(commit, next - 1);
 
-/** While more is under way, that brings along what is committed, or the next tick does. Who is removed has no next tick. */
-const isToldAtOnce = (server: Server, to: NodeId) =>
-  server.log.lastIndex === server.commit || !isMember(configuration(server), to);
+/**
+ * While more is under way, or one change follows the other and nobody waits for them there, what comes next brings along what is
+ * committed, or the next tick does. Who is removed has no next tick.
+ */
+function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }: PeerProgress): boolean {
+  if (server.log.lastIndex === server.commit && (turns < BUSY_TURNS || toldCommit < awaits)) return true;
+  return !isMember(configuration(server), to);
+}
 
 /**
  * A unit of time. What learners were not sent at once goes out now and then, to all of them in the same messages, and the

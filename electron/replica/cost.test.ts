@@ -106,3 +106,38 @@ describe('three that have nothing to do', () => {
     expect(heartbeats / 2).toBeLessThan(60);
   });
 });
+
+describe('twenty changes, one behind the other within a tick', () => {
+  /** No time passes meanwhile: what waited for a tick would never be answered. */
+  async function inARow(at: 'leader' | 'follower') {
+    const shop = await openShop();
+    const leader = await shop.ready();
+    await shop.run(100);
+    const [asker = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
+    let notices = 0;
+    shop.meddle((_from, to, said) => {
+      if (to === other && said.type === 'raft' && 'notice' in said.message) notices += 1;
+      return 'pass';
+    });
+    const { running } = shop.node(at === 'leader' ? leader : asker);
+    for (let n = 0; n < 20; n++) await running.submit(addPrinter(`model ${n}`));
+    return { shop, notices, bystander: shop.node(other).running };
+  }
+
+  it.each(['leader', 'follower'] as const)(
+    'asked of the %s are answered at once, and told to and applied by who does not wait for them together',
+    async (at) => {
+      const { shop, notices, bystander } = await inARow(at);
+      expect(notices).toBeLessThanOrEqual(3);
+      expect(bystander.shop.printers.size).toBe(1);
+      await shop.run(40);
+      expect(bystander.shop.printers.size).toBe(20);
+    },
+  );
+
+  it('are there at once for who reads', async () => {
+    const { bystander } = await inARow('leader');
+    await bystander.barrier();
+    expect(bystander.shop.printers.size).toBe(20);
+  });
+});

@@ -2,30 +2,33 @@
 import type { Effect, Message } from '../raft/types.ts';
 import type { Parts } from './parts.ts';
 import { readChunk, storeChunk } from './snapshot-chunks.ts';
-import type { WireMessage } from './wire.ts';
+import type { Of } from './wire.ts';
 
 export function carryOut(parts: Parts, effect: Effect): void {
-  const { links, storage, driver, state, outbox, proposals } = parts;
+  const { links, storage, driver, committed, state, outbox, proposals } = parts;
   switch (effect.type) {
     case 'persist':
       return parts.disk.push(effect);
     case 'send':
       return links.send(effect.to, onWire(effect.message));
     case 'apply':
-      state.apply(effect.entries);
+      committed.add(effect.entries);
       return proposals.committed(effect.entries.at(-1)?.index ?? 0);
     case 'restore':
       parts.disk.replaced();
+      committed.release();
       return state.restore(effect.snapshot);
     case 'proposed':
       return proposals.proposed(effect.ref, effect.lastIndex);
     case 'notProposed':
       return proposals.notProposed(effect.ref);
     case 'readable':
+      committed.release();
       return outbox.reads.readable(effect.ref, effect.index, state.machine.index);
     case 'notReadable':
       return outbox.reads.notReadable(effect.ref, parts.now());
     case 'leadership':
+      committed.release();
       proposals.leaderChanged();
       return parts.leadership(effect.leader, effect.term);
     case 'sendSnapshotChunk':
@@ -42,14 +45,11 @@ export function carryOut(parts: Parts, effect: Effect): void {
 }
 
 /** What went to one peer goes to the next as the same object, so that links encode it once. */
-const wired = new WeakMap<Message, WireMessage>();
+let wired: Of<'raft'> | null = null;
 
-function onWire(message: Message): WireMessage {
-  const known = wired.get(message);
-  if (known !== undefined) return known;
-  const made = { type: 'raft', message } as const;
-  wired.set(message, made);
-  return made;
+function onWire(message: Message): Of<'raft'> {
+  if (wired?.message !== message) wired = { type: 'raft', message };
+  return wired;
 }
 
 function later<T>({ failed }: Parts, work: Promise<T>, done: (result: T) => void): void {

@@ -3,6 +3,7 @@ import type { Links } from '../links/types.ts';
 import { createCore } from '../raft/core.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
+import { Committed } from './committed.ts';
 import { Comparison } from './comparison.ts';
 import { DiskQueue } from './disk-queue.ts';
 import { Driver } from './driver.ts';
@@ -26,6 +27,7 @@ export type Parts = Readonly<{
   driver: Driver;
   ticks: Ticks;
   disk: DiskQueue;
+  committed: Committed;
   state: LocalState;
   outbox: Outbox;
   proposals: Proposals;
@@ -125,6 +127,11 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     compacted: (snapshot) => driver.input({ type: 'compacted', snapshot }),
     failed,
   });
+  const committed = new Committed(
+    (entries) => state.apply(entries),
+    // A leader stamps entries, and decides who votes, by what it has applied.
+    () => outbox.waiting > 0 || outbox.reads.awaitsEntries || driver.view().role === 'leader',
+  );
   const parts: Parts = {
     witness,
     links,
@@ -132,6 +139,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     driver,
     ticks,
     disk,
+    committed,
     state,
     outbox,
     proposals,

@@ -5,7 +5,7 @@
  * - `driver.ts` steps the core, one input at a time, and hands out its effects in order, which
  *   `effects.ts` takes to the parts below; `ticks.ts` says when its time passes;
  * - `disk-queue.ts` makes them durable, many in one fsync; `snapshot-chunks.ts` moves snapshots' bytes;
- * - `local-state.ts` applies what is committed to the state machine (`machine.ts`) and takes snapshots;
+ * - `local-state.ts` applies what is committed (`committed.ts` says when) to the state machine (`machine.ts`) and takes snapshots;
  * - `outbox.ts` brings this node's writes and reads to whoever leads and answers them;
  * - `witness.ts` has a lone voter wait for a second disk;
  * - `proposals.ts` gathers what this node, as leader, is to append; `stamps.ts` says when it was;
@@ -254,6 +254,7 @@ export class Replica {
     }
     for (let n = 0; n < ticks; n++) this.#parts.driver.input({ type: 'tick' });
     this.#parts.proposals.release();
+    this.#parts.committed.tick();
     this.#parts.witness.look();
     this.#parts.outbox.tick(() =>
       this.#parts.comparison.split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader),
@@ -301,13 +302,12 @@ export class Replica {
   #propose(ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]): void {
     // The core takes nothing while this node is behind; putting it into words would keep it behind for longer.
     if (this.#parts.state.isBehind) return this.#parts.proposals.notProposed(ref);
-    const payloads = bodies.map((body) => {
-      const { at, age } = this.#stamps.next(this.#parts.state.machine.age);
-      return {
-        kind: 'command' as const,
-        data: encodeEnvelope({ at, age, body }, this.#parts.state.machine.version),
-      };
-    });
+    const { machine } = this.#parts.state;
+    const { at, age } = this.#stamps.next(machine.age);
+    const payloads = bodies.map((body) => ({
+      kind: 'command' as const,
+      data: encodeEnvelope({ at, age, body }, machine.version),
+    }));
     this.#parts.driver.input({ type: 'propose', ref, payloads, askers });
   }
 

@@ -86,11 +86,7 @@ export class Submissions {
       pending.attempts++;
       pending.open.add(pending.attempts);
       const { seq, key, operator, command, attempts: attempt } = pending;
-      writes.push({
-        ...{ seq, attempt, low, command },
-        ...(key === undefined ? {} : { key }),
-        ...(operator === undefined || operator === '' ? {} : { operator }),
-      });
+      writes.push({ seq, attempt, low, command, key, operator: operator === '' ? undefined : operator });
     }
     return writes;
   }

@@ -20,8 +20,8 @@ export type Forwarded = Omit<z.output<typeof Forwarded>, 'command'> & Readonly<{
 const Refused = z.object({ seq: z.int().positive(), attempt: z.int().positive() });
 
 /** What the log holds of it: the sending's number does not belong there. */
-export function runOf(session: string, { attempt: _, ...write }: Forwarded): Proposal {
-  return { type: 'run', session, ...write };
+export function runOf(session: string, { seq, low, command, key, operator }: Forwarded): Proposal {
+  return { type: 'run', session, seq, low, command, key, operator };
 }
 
 /** Writes in one message: with every field as long as it may be, they fit into the links' largest frame. */
