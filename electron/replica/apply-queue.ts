@@ -11,7 +11,7 @@ type Work = Readonly<{ entries: readonly Entry[] }> | Readonly<{ snapshot: Snaps
 const bytesOf = (work: Work) =>
   'entries' in work ? work.entries.reduce((bytes, entry) => bytes + entryBytes(entry), 0) : 0;
 
-const SLICE_MS = 4;
+const SLICE_MS = 2;
 
 export class ApplyQueue {
   readonly #prepare: (entry: Entry) => Iterator<unknown>;

@@ -67,8 +67,8 @@ export class Keys {
   /** What was answered to those that begin so, by the rest of the key. */
   answers(prefix: string): ReadonlyMap<string, LogAnswer> {
     const found = new Map<string, LogAnswer>();
-    for (const { key, answer } of this.records())
-      if (key.startsWith(prefix)) found.set(key.slice(prefix.length), answer);
+    for (const [key, kept] of this.#kept)
+      if (key.startsWith(prefix)) found.set(key.slice(prefix.length), kept.record.answer);
     return found;
   }
 

@@ -12,8 +12,8 @@ const SEGMENT_CHARACTERS = 96 * 1024;
 /** Records that fill no segment yet: the position of the first, and the line of each. */
 type Filling = Readonly<{ first: number; lines: readonly string[]; characters: number }>;
 
-/** `text`: one line a record; `sha256` of it, in hexadecimal; `bytes`: the text, deflated. */
-type Packed = Readonly<{ text: string; sha256: string; bytes: Buffer }>;
+/** `lines`: one a record; `sha256` of their text, in hexadecimal; `bytes`: that text, deflated. */
+type Packed = Readonly<{ lines: readonly string[]; sha256: string; bytes: Buffer }>;
 
 export const isFull = (records: number, characters: number): boolean =>
   records >= SEGMENT_RECORDS || characters >= SEGMENT_CHARACTERS;
@@ -30,7 +30,7 @@ export class Packing {
       lines.push(line);
       characters += line.length + 1;
       if (isFull(lines.length, characters)) {
-        this.#packed.set(first, pack(lines.join('\n')));
+        this.#packed.set(first, pack(lines));
         [first, lines, characters] = [first + lines.length, [], 0];
       }
       yield;
@@ -39,16 +39,15 @@ export class Packing {
 
   /** @param first the position of the first record */
   pack(first: number, lines: readonly string[]): Packed {
-    const text = lines.join('\n');
     const known = this.#packed.get(first);
     this.#packed.delete(first);
     // What was expected may not have come.
-    return known?.text === text ? known : pack(text);
+    const isKnown = known?.lines.length === lines.length && known.lines.every((line, n) => line === lines[n]);
+    return isKnown ? known : pack(lines);
   }
 }
 
-const pack = (text: string): Packed => ({
-  text,
-  sha256: hash('sha256', text),
-  bytes: deflateRawSync(text, { level: 3 }),
-});
+function pack(lines: readonly string[]): Packed {
+  const text = Buffer.from(lines.join('\n'));
+  return { lines, sha256: hash('sha256', text), bytes: deflateRawSync(text, { level: 3 }) };
+}

@@ -1,7 +1,7 @@
 /** Long work in slices of the event loop, with turns for everybody else in between. */
 import { ownTurn } from './turns.ts';
 
-const SLICE_MS = 5;
+const SLICE_MS = 2;
 /** As many characters are gathered before they are handed on. */
 const PIECE = 32_768;
 

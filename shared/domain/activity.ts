@@ -32,7 +32,7 @@ export function told(draft: Draft): readonly ActivityChange[] {
     const after = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
     if (after === undefined) continue;
     if (before === undefined)
-      changes.push({ after: without(packed(table, after), DERIVED[table]), before: null, id, table });
+      changes.push({ after: packed(table, after, DERIVED[table]), before: null, id, table });
     else changes.push(...difference(table, id, before, after));
   }
   return changes;
@@ -67,5 +67,3 @@ export function same(one: unknown, other: unknown): boolean {
 }
 
 export const field = (entity: object, name: string): unknown => (entity as Fields)[name];
-const without = (row: object, names: ReadonlySet<string>): Fields =>
-  Object.fromEntries(Object.entries(row).filter(([name]) => !names.has(name)));

@@ -61,7 +61,7 @@ function* doAll(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefi
   const ids: Id[] = [];
   const begin = draft.filedSoFar('activity');
   for (const [position, command] of commands.entries()) {
-    const answer = doOne(draft, command, { ...meta, position });
+    const answer = doOne(draft, command, { position, ...meta });
     if (!answer.ok) return refuse({ code: 'inBatch', params: { at: position, refusal: answer.refusal } });
     ids.push(answer.id);
     yield;

@@ -28,5 +28,7 @@ function byType<O, I>(union: z.ZodType<O, I>, options: readonly Option[]): z.Zod
   return z.lazy(() => z.withParser(union, parse));
 }
 
+/** `SingleSchema`, compiled. */
+export const CompiledSingle = byType(SingleSchema, OPTIONS);
 /** `CommandSchema`, compiled. */
-export const CompiledCommand = byType(CommandSchema, [...OPTIONS, batchOf(byType(SingleSchema, OPTIONS))]);
+export const CompiledCommand = byType(CommandSchema, [...OPTIONS, batchOf(CompiledSingle)]);

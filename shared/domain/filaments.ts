@@ -26,7 +26,8 @@ function equalProduct(
 }
 
 function create(draft: Draft, id: Id, product: Product, at: number): Filament {
-  const filament = { ...product, id, spools: 0, retired: false, createdAt: at };
+  // What is spread comes last: V8 gives each object that begins with a spread and then grows a hidden class of its own.
+  const filament = { id, spools: 0, retired: false, createdAt: at, ...product };
   draft.put('filaments', filament);
   return filament;
 }

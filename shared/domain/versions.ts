@@ -100,14 +100,25 @@ const filled = (value: unknown, row: object): unknown =>
 const saysNothing = (value: unknown, usual: unknown) =>
   value === usual || (usual === NONE && Array.isArray(value) && value.length === 0);
 
-/** The row without what says nothing: as it is written, sent to other workstations and counted in digests. */
-export function packed<T extends TableName>(table: T, row: Entities[T]): object {
+/**
+ * The row without what says nothing, with its keys in order: as it is written, sent to other workstations and counted in digests.
+ * @param except fields that are left out whatever they say
+ */
+export function packed<T extends TableName>(table: T, row: Entities[T], except?: ReadonlySet<string>): Row {
   const left: Record<string, unknown> = {};
-  const later = LATER[table];
-  for (const [name, value] of Object.entries(row)) {
-    if (!later.has(name) || !saysNothing(value, filled(later.get(name), row))) left[name] = value;
+  for (const field of IN_ORDER[table]) {
+    const value = saidIn(row, field);
+    if (value !== undefined && except?.has(field.name) !== true) left[field.name] = value;
   }
   return left;
+}
+
+type Row = Readonly<Record<string, unknown>>;
+
+/** Undefined where the field says nothing. */
+function saidIn(row: Row, { name, isLater, usual }: Field): unknown {
+  const value = row[name];
+  return isLater && saysNothing(value, filled(usual, row)) ? undefined : value;
 }
 
 type Field = Readonly<{
@@ -142,15 +153,14 @@ const IN_ORDER = Object.fromEntries(
 export const mayLack = (table: TableName, field: string) => LATER[table].has(field);
 
 /**
- * `canonical(packed(table, row))`, at a third of its cost: every node does this several times for each change, and the
+ * `canonical(packed(table, row))`, without the object in between: every node does this several times for each change, and the
  * fields of a row are known.
  */
 export function packedText<T extends TableName>(table: T, row: Entities[T]): string {
   let text = '';
-  for (const { name, first, next, isLater, usual } of IN_ORDER[table]) {
-    const value = (row as Readonly<Record<string, unknown>>)[name];
-    if (value === undefined || (isLater && saysNothing(value, filled(usual, row)))) continue;
-    text += (text === '' ? first : next) + canonical(value);
+  for (const field of IN_ORDER[table]) {
+    const value = saidIn(row, field);
+    if (value !== undefined) text += (text === '' ? field.first : field.next) + canonical(value);
   }
   return text === '' ? '{}' : `${text}}`;
 }

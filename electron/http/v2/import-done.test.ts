@@ -1,7 +1,10 @@
 /** What a file did, by what the shop filed about it and whatever it filed since. */
 import { describe, expect, it } from 'vitest';
 import type { Activity, Archive } from '../../../shared/domain/model.ts';
-import { doneOf } from './import-done.ts';
+import { drain } from '../../../shared/domain/steps.ts';
+import { doneSteps } from './import-done.ts';
+
+const doneOf = (...given: Parameters<typeof doneSteps>) => drain(doneSteps(...given));
 
 type Change = Activity['changes'][number];
 const change = (id: string, before: Change['before'], after: Change['after']): Change => ({

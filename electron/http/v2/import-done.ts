@@ -12,23 +12,26 @@ export type Done = Readonly<{
 }>;
 
 /**
+ * In steps, one for each activity: they are unpacked and read.
  * @param tables that its rows are of
  * @param rows in the order in which they are brought in
  * @param filed where in `activity` what was done about them begins, and ends
  */
-export function doneOf(
+export function* doneSteps(
   tables: readonly string[],
   rows: readonly RowBefore[],
   [begin, end]: readonly [number, number],
   activity: Archive<Activity>,
-): Done {
+): Generator<undefined, Done> {
   const made = new Set<Id>();
   const changed = new Set<Id>();
-  for (let at = begin; at < end; at++)
+  for (let at = begin; at < end; at++) {
     for (const { table, id, before } of activity.at(at)?.changes ?? []) {
       // A filament that a spool brought along is no record of the file.
       if (tables.includes(table)) (before === null ? made : changed).add(id);
     }
+    yield;
+  }
   const named = new Set(rows.map(({ id }) => id));
   const generated = [...made].filter((id) => !named.has(id));
   const done = { creates: [] as FileRow[], changes: [] as FileRow[], same: [] as FileRow[] };

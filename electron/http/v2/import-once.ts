@@ -10,9 +10,10 @@ import { readRows } from '../../../shared/transfer/rows.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
 import { planFile } from '../../viewer/plan-file.ts';
 import { inSlices } from '../../viewer/slices.ts';
+import { ownTurn } from '../../viewer/turns.ts';
 import { KeyReused, type Workstation } from '../../workstation-interface.ts';
 import { Refused } from '../refused.ts';
-import { doneOf, type RowBefore } from './import-done.ts';
+import { doneSteps, type RowBefore } from './import-done.ts';
 import { ATTEMPTS, ImportKey } from './import-key.ts';
 import { refusedBy } from './refuse.ts';
 
@@ -40,7 +41,7 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
     if (last?.ok === true) {
       const still = workstation.shop.still();
       try {
-        return doneBy(last, workstation, await inSlices(contentsOf(asked, still), signal));
+        return await doneBy(last, workstation, await inSlices(contentsOf(asked, still), signal));
       } finally {
         still.end();
       }
@@ -52,7 +53,7 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
     const by = { key: key.of(earlier.length), ...(operator === undefined ? {} : { operator }) };
     try {
       const answer = await workstation.execute({ type: 'batch', commands: plan.commands }, by);
-      if (answer.ok) return doneBy(answer, workstation, { ...plan, ...planned(kind, plan) });
+      if (answer.ok) return await doneBy(answer, workstation, { ...plan, ...planned(kind, plan) });
       // Not even asked of the shop, so that no attempt counts.
       if (answer.refusal.code === 'tooNew') throw refusedBy(answer.refusal);
       // The shop moved on since the file was looked at: once more, from how it is now.
@@ -73,12 +74,15 @@ function withErrors({ errors }: FilePlan): Refused {
 type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: readonly RowBefore[] }>;
 
 /** What a file did, now or when it was brought in before. */
-function doneBy(
+async function doneBy(
   { filed = [0, 0] }: Extract<Answer, { ok: true }>,
   { shop }: Workstation,
   { tables, rows, ...beside }: Contents,
-): FilePlan {
-  return { ...noPlan([]), ...beside, ...doneOf(tables, rows, filed, shop.archive.activity) };
+): Promise<FilePlan> {
+  const steps = doneSteps(tables, rows, filed, shop.archive.activity);
+  // This turn has applied all of the file.
+  await ownTurn();
+  return { ...noPlan([]), ...beside, ...(await inSlices(steps)) };
 }
 
 /** Which tables the rows of a file of that kind are of. */
