@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { TURN_BYTES } from './read-in-turns.ts';
+import { PIECE_BYTES } from './read-in-turns.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import { OWN_WATCHERS, serveSolo } from '../testing/http.ts';
 import type { Served } from '../testing/http.ts';
@@ -89,13 +89,14 @@ describe('the console over its WebSocket', () => {
     expect(console.received[4]).toMatchObject({ id: 1, error: { code: 'badRequest' } });
   });
 
-  it('that sends thousands of messages at once has a few kilobytes of them dealt with in a turn of the event loop', async () => {
+  it('that sends thousands of messages at once leaves the event loop to others after a few of them', async () => {
     const console = await connect();
     console.hello();
     await console.until(({ id }) => id === 0);
     let thisTurn = 0;
     let most = 0;
     vi.spyOn(served.solo, 'execute').mockImplementation(() => {
+      for (const end = performance.now() + 2; performance.now() < end;);
       thisTurn += 1;
       most = Math.max(most, thisTurn);
       setImmediate(() => (thisTurn = 0));
@@ -111,7 +112,7 @@ describe('the console over its WebSocket', () => {
     stream.uncork();
     await console.until(({ id }) => id === 200);
     // Each has more than a hundred bytes.
-    expect(most).toBeLessThanOrEqual(TURN_BYTES / 100);
+    expect(most).toBeLessThanOrEqual(Math.ceil(PIECE_BYTES / 100));
   });
 
   it.each(['\ud800'.repeat(8), '\0'.repeat(8), 'ü'.repeat(8), 'short'])(
