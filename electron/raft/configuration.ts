@@ -20,12 +20,13 @@ export function isJoint({ outgoing }: Configuration): boolean {
 
 /** Whether nobody but this one votes. */
 export function isSoleVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
-  return voters.length > 0 && [...voters, ...outgoing].every((voter) => voter === id);
+  const isIt = (voter: NodeId) => voter === id;
+  return voters.length > 0 && voters.every(isIt) && outgoing.every(isIt);
 }
 
 /** All voters, each once. */
 export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
-  return [...new Set([...voters, ...outgoing])];
+  return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])];
 }
 
 /** Everybody else who holds the log, each once: voters first. */

@@ -7,8 +7,8 @@ import { becomeFollower, enterTerm, resetTimer, setLeader } from './roles.ts';
 import { configuration, mayVote, send, sendOnceDurable, type Server } from './server.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
-/** Heartbeats that may fail to come before a learner gives up its leader. */
-const WORDS_MISSED = 3;
+/** For so many times between heartbeats a learner waits for its leader: one may be lost, and the next one late. */
+const PATIENCE = 2.5;
 
 type Candidacy = MessageOf<'vote' | 'preVote'>;
 
@@ -35,7 +35,7 @@ function isTimeUp(server: Server): boolean {
 
 /** Who does not vote hears of a leader rarely while nothing happens, and of the next one as soon as there is one. */
 function isPatient(server: Server): boolean {
-  const patience = WORDS_MISSED * server.options.restHeartbeatTicks;
+  const patience = PATIENCE * server.options.restHeartbeatTicks;
   return server.leader !== null && server.elapsed < patience && !mayVote(server);
 }
 

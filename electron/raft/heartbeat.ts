@@ -1,5 +1,5 @@
 /** Leader: heartbeats, and what they say of who still follows (Raft §5.2, dissertation §6.2). */
-import { isQuorum, isSoleVoter, isVoter, peersOf } from './configuration.ts';
+import { isQuorum, isSoleVoter, isVoter, votersOf } from './configuration.ts';
 import { configuration, type Leading, mayVote, send, type Server } from './server.ts';
 import type { PeerProgress } from './progress.ts';
 import type { Index, MessageOf } from './types.ts';
@@ -30,7 +30,7 @@ function heartbeatPace(server: Server, { peers }: Leading): number {
   const { heartbeatTicks, electionTicks } = server.options;
   const slow = 2 * heartbeatTicks;
   const known = configuration(server);
-  if (peersOf(known, server.id).filter((id) => isVoter(known, id)).length < 2 || 2 * slow > electionTicks)
+  if (votersOf(known).filter((id) => id !== server.id).length < 2 || 2 * slow > electionTicks)
     return heartbeatTicks;
   for (const [id, { state, match, waitedTicks, silentTicks }] of peers) {
     if (!isVoter(known, id)) continue;

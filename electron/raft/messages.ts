@@ -82,7 +82,9 @@ const fields: {
   readIndex: { ref: isCount },
   readIndexReply: { ref: isCount, index: isCountOrNull },
 };
-const shapes: ReadonlyMap<unknown, Readonly<Record<string, Check>>> = new Map(Object.entries(fields));
+const shapes: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new Map(
+  Object.entries(fields).map(([type, shape]) => [type, Object.entries<Check>(shape)]),
+);
 
 /** What is wrong with it, in words, or null. */
 export function fault(message: unknown): string | null {
@@ -90,8 +92,7 @@ export function fault(message: unknown): string | null {
   const shape = shapes.get(message['type']);
   if (shape === undefined) return 'a message of an unknown type';
   if (!isCount(message['term'])) return 'a term that is none';
-  for (const [field, holds] of Object.entries(shape))
-    if (!holds(message[field])) return `a malformed ${field}`;
+  for (const [field, holds] of shape) if (!holds(message[field])) return `a malformed ${field}`;
   if (message['type'] === 'append') return entriesFault(message);
   if (message['type'] === 'snapshotChunk') return chunkFault(message);
   return null;

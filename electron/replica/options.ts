@@ -40,7 +40,7 @@ export const defaultTiming: Timing = {
   tick: 20,
   heartbeat: 100,
   learnerHeartbeat: 300,
-  restHeartbeat: 1_000,
+  restHeartbeat: 2_000,
   election: 500,
   disconnect: 100,
   stalledDisk: 3_000,
