@@ -63,6 +63,7 @@ export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Gen
   const plan: FilePlan = { ...noPlan([]), ...planned };
   if (madeBy(plan.commands) > MAX_MADE)
     return noPlan([tooMany(what, MAX_MADE, { most: MAX_MADE, of: 'spools' })]);
+  yield;
   const size = plan.commands.length === 0 ? 0 : batchBytes(plan.commands);
   if (size <= MAX_CHANGE_BYTES) return plan;
   const rows = plan.creates.length + plan.same.length + plan.changes.length;

@@ -50,6 +50,8 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
     const plan = await planFile(kind, bytes, workstation.shop, signal);
     if (plan.errors.length > 0) throw withErrors(plan);
     if (plan.commands.length === 0) return plan;
+    // Each of planning's end and proposing goes through all rows at once.
+    await ownTurn();
     const by = { key: key.of(earlier.length), ...(operator === undefined ? {} : { operator }) };
     try {
       const answer = await workstation.execute({ type: 'batch', commands: plan.commands }, by);
