@@ -27,8 +27,8 @@ export function registerRest(app: FastifyInstance, workstation: Workstation, bui
       });
     }
   }
-  const description = openApi(ROUTES, build);
-  app.get(OPENAPI_PATH, () => description);
+  let description: object | null = null;
+  app.get(OPENAPI_PATH, () => (description ??= openApi(ROUTES, build)));
 
   const paths = [...new Set(ROUTES.map((route) => route.path))];
   for (const path of [...paths, ...paths.map((own) => PROXY + own), OPENAPI_PATH]) refuseOthers(app, path);

@@ -44,7 +44,7 @@ export const hashOf = (text: string): string => hash('sha256', text, 'binary');
 
 /** A part of the state while the digest counts it. Whoever keeps the part is the item: every change makes several. */
 export type Item = {
-  /** `hashOf` its text, once that was counted; null at first. */
+  /** `hashOf` its text, once that was counted; null at first, unless whoever adds it has the text at hand. */
   hash: string | null;
   isGone: boolean;
   /** Asked for once, or never where the item goes again soon. */
@@ -75,6 +75,7 @@ export class Digest implements Items {
   }
 
   add(item: Item): void {
+    if (item.hash !== null) return this.#sum.add(item.hash);
     this.#waiting.push(item);
     if (this.#left() > this.#mostWaiting) this.#countOldest();
   }

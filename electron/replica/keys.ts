@@ -76,9 +76,10 @@ export class Keys {
     return Array.from(this.#kept.values(), ({ record }) => record);
   }
 
-  /** Takes in what came last, or puts back a record of a snapshot. */
-  restore(record: KeyRecord): void {
+  /** Takes in what came last, or puts back a record of a snapshot. @param hash of its item, where that is known */
+  restore(record: KeyRecord, hash: string | null = null): void {
     const kept = new Kept(record);
+    kept.hash = hash;
     this.#items.add(kept);
     this.#kept.set(record.key, kept);
     if (this.#newest === null) this.#oldest = kept;

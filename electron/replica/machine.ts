@@ -26,7 +26,7 @@ import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../membership/ros
 import { isMember } from '../raft/configuration.ts';
 import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
-import { Digest, type Item, itemOf } from './digest.ts';
+import { Digest, hashOf, type Item, itemOf } from './digest.ts';
 import {
   decodeEnvelope,
   decodeFounding,
@@ -39,6 +39,7 @@ import {
 } from './envelope.ts';
 import { StateError } from './errors.ts';
 import { Keys } from './keys.ts';
+import { plainItem } from './plain-lines.ts';
 import { parseRecord, recordLines } from './records.ts';
 import { RowDigest } from './row-digest.ts';
 import { rosterOf } from './founding-roster.ts';
@@ -333,7 +334,9 @@ export class Machine {
    * @throws NewerSnapshotError, StateError
    */
   restore(line: string): void {
-    const record = parseRecord(line);
+    const item = plainItem(line);
+    const hash = item === null ? null : hashOf(item);
+    const record = parseRecord(line, item !== null);
     if ((record.kind === 'state') !== (this.#index === 0))
       throw new StateError('a snapshot begins with the header of its state and has no other');
     switch (record.kind) {
@@ -350,9 +353,10 @@ export class Machine {
       case 'session':
         return this.#sessions.restore(record.value);
       case 'key':
-        return this.#keys.restore(record.value);
+        return this.#keys.restore(record.value, hash);
       case 'row':
-        return this.#commit([record.change]);
+        this.#rows.take(record.change, hash);
+        return this.#tables.commit([record.change]);
       case 'segment':
         return this.#archives[record.archive].restoreSegment(record.segment);
       case 'archived':

@@ -80,10 +80,10 @@ const KEY = new RegExp(
 );
 
 /** A plain key as the digest counts it (`keyItem`), or null. */
-export function plainKeyItem(line: string): string | null {
+function plainKeyItem(line: string): string | null {
   const parts = KEY.exec(line);
   return parts && `["key",${parts[1]},${parts[2]},${parts[3]},${parts[4]}]`;
 }
 
-/** Whether a line is a row or a key that is as it should be. */
-export const isPlain = (line: string): boolean => isPlainRow(line) || KEY.test(line);
+/** A row or a key that is as it should be, as the digest counts it; null for any other line. */
+export const plainItem = (line: string): string | null => (isPlainRow(line) ? line : plainKeyItem(line));

@@ -19,7 +19,6 @@ import type { FrozenArchive, Segment } from './archives.ts';
 import { Founding, type LogAnswer } from './envelope.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import type { KeyRecord } from './keys.ts';
-import { isPlain } from './plain-lines.ts';
 import { rowItem } from './row-digest.ts';
 import type { Outcome, SessionRecord } from './sessions.ts';
 
@@ -114,7 +113,7 @@ export type StateRecord =
  * @param isSound its text alone shows that it is as it should be: then its schema is not asked
  * @throws NewerSnapshotError, StateError
  */
-export function parseRecord(line: string, isSound = isPlain(line)): StateRecord {
+export function parseRecord(line: string, isSound = false): StateRecord {
   const [kind, value] = pair(line);
   if (kind === 'state') {
     if (versionOf(value) > RULES_VERSION) throw new NewerSnapshotError();

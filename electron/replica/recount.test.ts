@@ -6,7 +6,7 @@ import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
 import { Machine } from './machine.ts';
-import { isPlainRow, plainKeyItem } from './plain-lines.ts';
+import { isPlainRow, plainItem } from './plain-lines.ts';
 import { parseRecord } from './records.ts';
 import { type KnownSegments, Recount } from './recount.ts';
 import { rowItem } from './row-digest.ts';
@@ -31,9 +31,9 @@ describe('a line that is plain', () => {
     fc.assert(
       fc.property(commandLogs, (commands) => {
         for (const line of recordsOf(bodiesOf(commands)).slice(1)) {
-          const item = isPlainRow(line) ? line : plainKeyItem(line);
+          const item = plainItem(line);
           const record = parseRecord(line, false);
-          expect(parseRecord(line)).toEqual(record);
+          expect(parseRecord(line, item !== null)).toEqual(record);
           if (record.kind === 'row' && record.change.entity !== null) {
             seen[item === null ? 'other' : 'plain'] += 1;
             if (item !== null) expect(rowItem(record.change.table, record.change.entity)).toBe(item);

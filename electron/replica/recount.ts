@@ -9,7 +9,7 @@ import { archivedItem, archivedRecord, assertWhole, segmentItem } from './archiv
 import { hashOf, HashSum } from './digest.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
-import { isPlainRow, plainKeyItem } from './plain-lines.ts';
+import { plainItem } from './plain-lines.ts';
 import { type Header, parseRecord } from './records.ts';
 import { rowItem } from './row-digest.ts';
 import { sessionItems } from './sessions.ts';
@@ -69,7 +69,7 @@ export class Recount {
 
   /** Whether a line needed no reading. */
   #takeAtOnce(line: string): boolean {
-    const item = isPlainRow(line) ? line : plainKeyItem(line);
+    const item = plainItem(line);
     if (item !== null) {
       this.#count(item);
       return true;

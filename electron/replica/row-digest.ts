@@ -28,7 +28,8 @@ export class RowDigest {
     this.#items = items;
   }
 
-  take({ table, id, entity }: Change): void {
+  /** @param hash of its item, where that is known */
+  take({ table, id, entity }: Change, hash: string | null = null): void {
     const rows = this.#counted.get(table);
     const before = rows?.get(id);
     if (before !== undefined) this.#items.remove(before);
@@ -37,6 +38,7 @@ export class RowDigest {
       return;
     }
     const row = new Row(table, entity);
+    row.hash = hash;
     this.#items.add(row);
     rows?.set(id, row);
   }

@@ -10,7 +10,7 @@ import { type KnownSegments, Recount } from './recount.ts';
 /** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
-const SLICE_MS = 8;
+const SLICE_MS = 4;
 
 /**
  * Writes the frozen state as the newest snapshot; resolves with its size when it is durable. Rejects with StateError,
