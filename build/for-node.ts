@@ -34,6 +34,16 @@ export function withoutUnused(): Plugin {
   };
 }
 
+/** Tells Node that the `.js` files of the folder are CommonJS, unlike those of the project around it. */
+export function commonJs(): Plugin {
+  return {
+    name: 'common-js',
+    generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'package.json', source: '{ "type": "commonjs" }\n' });
+    },
+  };
+}
+
 /** What is left are names in licences. */
 export function ascii(): Plugin {
   return {

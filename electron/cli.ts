@@ -16,6 +16,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 const { argv, env, stdin, stdout, stderr } = process;
 // Not process.exit: what was written into a pipe is still on its way.
-const code = await run({ argv: argv.slice(2), env, stdin, stdout, stderr, interruption });
-// Unless it could not even be told.
-process.exitCode ??= code;
+async function main(): Promise<void> {
+  const code = await run({ argv: argv.slice(2), env, stdin, stdout, stderr, interruption });
+  // Unless it could not even be told.
+  process.exitCode ??= code;
+}
+
+void main();

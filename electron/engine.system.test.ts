@@ -1,11 +1,12 @@
 /** What `engine.ts` does to V8, as it is built: the flags are V8's own, and may mean something else to its next version. */
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { DIST } from './testing/run-entry.ts';
+import { startShop } from './testing/shop-processes.ts';
 
 const run = promisify(execFile);
 
@@ -24,7 +25,8 @@ it.each(['headless', 'start'])(
   'what %s imports first makes the heap less than half as large for the same work',
   async (entry) => {
     const text = await readFile(join(DIST, 'node', `${entry}.js`), 'utf8');
-    const first = /^import[^"]*"(.+?)"/.exec(text)?.[1];
+    // But for the bundler's few lines of helpers.
+    const first = /require\("(?!\.\/rolldown)(.+?)"/.exec(text)?.[1];
     expect(first).toBeDefined();
     const flags = ['--import', pathToFileURL(join(DIST, 'node', first ?? '')).href];
     const megabytes = async (nodeArgs: readonly string[]) =>
@@ -32,3 +34,16 @@ it.each(['headless', 'start'])(
     expect(await megabytes(flags)).toBeLessThan((await megabytes([])) / 2);
   },
 );
+
+it('a start takes what the one before compiled', async () => {
+  const shop = await startShop({ workstations: 1 });
+  onTestFinished(() => shop.stopAll());
+  const directory = join(DIST, 'node');
+  const caches = (await readdir(directory)).filter((name) => name.endsWith('.cache'));
+  const written = () => Promise.all(caches.map(async (name) => (await stat(join(directory, name))).mtimeMs));
+  const before = await written();
+  await shop.restart(1);
+  expect(before).not.toEqual([]);
+  // What V8 does not take is written anew.
+  expect(await written()).toEqual(before);
+});

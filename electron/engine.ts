@@ -1,20 +1,35 @@
 /**
- * How V8 runs a workstation without a window: its heap stays near the size of what is in it. Imported first by the entries
- * that run one. V8 reads its flags whenever it comes by what they are for, so they count from then on. What they save and
+ * How V8 runs a workstation without a window: its heap stays near the size of what is in it, and it compiles little twice.
+ * Imported first by the entries that run one.
+ * V8 reads its flags whenever it comes by what they are for, so they count from then on. What they save and
  * what they cost stands in docs/performance.md.
  */
+import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
+import { runCached } from './code-cache.ts';
+import { shrinkAfterWork } from './shrinking.ts';
+import type { Workstation } from './workstation-interface.ts';
 
 /** All of it is collected when 60 % have come on top of what was left the last time; V8 alone lets it double, or more. */
 setFlagsFromString('--heap-growing-percent=60');
 /** Modules that are being loaded make much that stays: not a reason for more room for what does not. */
 setFlagsFromString('--semi-space-growth-factor=1');
 
+// eslint-disable-next-line @typescript-eslint/no-deprecated -- Node 20 has no other way into `require`
+const { extensions } = createRequire(import.meta.url);
+const toKeep: (() => void)[] = [];
+/** The shared parts of the bundle are called so (`build/vite.node.ts`). */
+extensions['.part.cjs'] = (module, file) => void toKeep.push(runCached(module, file));
+
 /** To be called once it has started: what comes now comes again and again. */
-export function hasStarted(): void {
+export function hasStarted(workstation: Pick<Workstation, 'watch'>): void {
+  delete extensions['.part.cjs'];
+  for (const keep of toKeep.splice(0)) keep();
   // New objects get more room where many come, as V8 does by itself.
   setFlagsFromString('--semi-space-growth-factor=2');
   // What is called often is compiled for speed after a thirteenth of the calls that V8 waits for. A shop has few changes a
   // minute: with V8's own patience its workstations would run the slow code for days.
   setFlagsFromString('--interrupt-budget=10000');
+  const worked = shrinkAfterWork();
+  workstation.watch({ changes: worked, reset: worked });
 }

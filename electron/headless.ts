@@ -16,7 +16,7 @@ async function main(): Promise<void> {
   const lanHttp = askedLan(options.lanHttp);
   const intent = await intentOf(options);
   const running = await runProcess({ directory: directoryOf(options), http, link, lanHttp, intent });
-  hasStarted();
+  hasStarted(running.workstation);
   process.stdout.write(`${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n`);
 }
 

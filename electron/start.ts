@@ -63,7 +63,7 @@ async function runWithoutWindow(options: Options): Promise<void> {
   const lanHttp = askedLan(options.lanHttp);
   const directory = directoryOf(options);
   const running = await runProcess({ directory, http, link, lanHttp, intent: await intentOf(options) });
-  hasStarted();
+  hasStarted(running.workstation);
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
   print(`Its records are in ${directory}.`);
   print('Ctrl-C stops it.');
