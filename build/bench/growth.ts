@@ -15,6 +15,7 @@ const CLIENTS = 64;
 const SLICE_MS = 2_000;
 /** Long enough for a snapshot, and for V8 to give back what work took: it does so some 25 s after the last of it. */
 export const REST_MS = 40_000;
+const STARTS = 9;
 const CATCH_UP_MS = 120_000;
 
 export const growth: Part = {
@@ -96,7 +97,7 @@ async function returns(shop: ShopProcesses, clients: Clients): Promise<readonly 
   const leader = await shop.untilLed();
   const [one = 1] = shop.numbers.filter((number) => number !== leader);
   const starts: number[] = [];
-  for (let n = 0; n < 3; n++) {
+  for (let n = 0; n < STARTS; n++) {
     await shop.kill(one);
     const begun = performance.now();
     await shop.start(one);

@@ -14,14 +14,26 @@ const [ROWS, FILES] = [1_000, 100] as const;
 
 export const loop: Part = {
   name: 'loop',
-  measure: async () => [
+  async measure({ rounds }) {
+    const alone: (readonly Figure[])[] = [];
     // The clients take one of two cores: nobody else keeps it from what is due.
-    ...(await withClients({ workstations: 1 }, (shop, clients) =>
-      busy(shop, clients, 'alone on a quiet machine, '),
-    )),
-    ...(await withClients({}, measure)),
-  ],
+    for (let round = 0; round < rounds; round++)
+      alone.push(
+        await withClients({ workstations: 1 }, (shop, clients) =>
+          busy(shop, clients, 'alone on a quiet machine, '),
+        ),
+      );
+    return [...overRounds(alone), ...(await withClients({}, measure))];
+  },
 };
+
+/** @param rounds each with the same figures */
+function overRounds(rounds: readonly (readonly Figure[])[]): readonly Figure[] {
+  return (rounds[0] ?? []).map((figure, n) => {
+    const sample = rounds.flatMap((round) => round[n]?.ours.median ?? []);
+    return { ...figure, times: sample.length, ours: spread(sample) };
+  });
+}
 
 /** Much is written, and imported. @param where put before what is measured */
 async function busy(shop: ShopProcesses, clients: Clients, where = ''): Promise<readonly Figure[]> {
@@ -45,8 +57,10 @@ async function measure(shop: ShopProcesses, clients: Clients): Promise<readonly 
   const follower = shop.numbers.find((number) => number !== led) ?? 1;
   await shop.kill(follower);
   await load(shop, clients, 'missed');
-  const caughtUp = await during(shop, 'while one starts and catches up', async () => {
+  const caughtUp = await during(shop, 'while one catches up', async () => {
     await shop.start(follower);
+    // It keeps count from the first look on.
+    await loopDelayOf(shop.url(follower));
     await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
   });
   return [...whileBusy, ...caughtUp];

@@ -3,7 +3,9 @@ import type { Operation } from './client/operations.ts';
 import { Etcd } from './etcd/etcd.ts';
 import { type Loaded, loaded, sideOf } from './loaded.ts';
 import type { Part, Rates } from './part.ts';
+import { untilQuiet } from './quiet.ts';
 import { spread } from './spread.ts';
+import { warmUp } from './warm-up.ts';
 import { withClients } from './with-clients.ts';
 import { share } from './words.ts';
 
@@ -20,8 +22,6 @@ const LOADS: readonly Readonly<{ operation: Operation; clients: number; must?: n
   { operation: 'mixed', clients: 64 },
 ];
 
-/** Before the first round: V8 has compiled by then what a change takes. Workstations run for days, and etcd comes compiled. */
-const COMPILING = { clients: 64, warmUpMs: 0, ms: 12_000 } as const;
 const WARM_UP_MS = 700;
 const MS = 3_000;
 
@@ -41,17 +41,19 @@ export const throughput: Part = {
       try {
         const url = shop.url(await shop.untilLed());
         await clients.order({ kind: 'lay', url });
-        await clients.order({ kind: 'load', url, run: 'compiling', operation: 'write', ...COMPILING });
+        await warmUp(clients, url);
         const rows = LOADS.map((load) => ({ load, ours: [] as Loaded[], theirs: [] as Loaded[] }));
         for (let round = 1; round <= rounds; round++) {
           for (const { load, ours, theirs } of rows) {
             const url = shop.url(await shop.untilLed());
             const run = `r${round}-${load.operation}-${load.clients}`;
             const times = { warmUpMs: WARM_UP_MS, ms: MS };
+            await untilQuiet();
             const done = await clients.order({ kind: 'load', url, run, ...times, ...load });
             ours.push(loaded(done));
-            if (etcd !== null && load.operation !== 'rest')
-              theirs.push(await etcd.load({ ...times, ...load }));
+            if (etcd === null || load.operation === 'rest') continue;
+            await untilQuiet();
+            theirs.push(await etcd.load({ ...times, ...load }));
           }
         }
         return rows.map(({ load, ours, theirs }) => resultOf(load, ours, theirs));

@@ -2,55 +2,94 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ownCertificate } from '../../../electron/http/lan-certificate.ts';
 import { freePorts } from '../../../electron/testing/free-ports.ts';
 import { RunningProcess } from '../../../electron/testing/running-process.ts';
+import { withBundled } from '../../measure/bundled.ts';
+import type { Clients } from '../client/clients.ts';
+import { Etcd } from '../etcd/etcd.ts';
 import { type Loaded, loaded, sideOf } from '../loaded.ts';
 import type { Part, Rates } from '../part.ts';
+import { untilQuiet } from '../quiet.ts';
 import { spread } from '../spread.ts';
+import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
 
 const CLIENTS = [1, 16, 64, 256] as const;
 const LOAD = { warmUpMs: 500, ms: 2_000, operation: 'write' } as const;
-const NODE = fileURLToPath(new URL('./node.ts', import.meta.url));
+
+type Bare = Readonly<{ called: string; isSecure: boolean; kind: 'bare' | 'rules' }>;
+const BARE: readonly Bare[] = [
+  { called: 'bare Node', isSecure: true, kind: 'bare' },
+  { called: 'bare Node, without TLS', isSecure: false, kind: 'bare' },
+  // What would be left to do with any other consensus, store and links.
+  { called: 'bare Node, without TLS, with the shop’s rules', isSecure: false, kind: 'rules' },
+];
+
+/** Has so many clients write to it. */
+type Writing = (clients: number) => Promise<Loaded>;
 
 export const floor: Part = {
   name: 'floor',
-  async measure({ rounds }) {
-    return [
-      ...(await beside('bare Node', rounds, true)),
-      ...(await beside('bare Node, without TLS', rounds, false)),
-    ];
-  },
+  measure: ({ rounds, againstEtcd }) =>
+    withBundled('build/bench/floor/node.ts', (program) =>
+      withClients({}, async (shop, clients) => {
+        const etcd = againstEtcd ? await Etcd.start() : null;
+        const others = new Map<string, Writing>();
+        const started: Started[] = [];
+        try {
+          if (etcd !== null) others.set('etcd', (count) => etcd.load({ clients: count, ...LOAD }));
+          for (const bare of BARE) {
+            const one = await startBare(program, bare);
+            started.push(one);
+            others.set(bare.called, await writingTo(() => Promise.resolve(one.url), clients));
+          }
+          const ours = await writingTo(async () => shop.url(await shop.untilLed()), clients);
+          const rows: Rates[] = [];
+          for (const count of CLIENTS) rows.push(...(await inTurns(ours, others, count, rounds)));
+          return rows;
+        } finally {
+          await Promise.all([etcd?.stop(), ...started.map(({ stop }) => stop())]);
+        }
+      }),
+    ),
 };
 
-const beside = (called: string, rounds: number, isSecure: boolean): Promise<readonly Rates[]> =>
-  withClients({}, async (shop, clients) => {
-    const bare = await startBare(isSecure);
-    try {
-      await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
-      const rows = CLIENTS.map((count) => ({ count, ours: [] as Loaded[], theirs: [] as Loaded[] }));
-      for (let round = 0; round < rounds; round++)
-        for (const { count, ours, theirs } of rows) {
-          const order = { kind: 'load', run: `f${round}-${count}`, clients: count, ...LOAD } as const;
-          ours.push(loaded(await clients.order({ ...order, url: shop.url(await shop.untilLed()) })));
-          theirs.push(loaded(await clients.order({ ...order, url: bare.url })));
-        }
-      return rows.map(({ count, ours, theirs }) => ({
-        kind: 'rates',
-        what: `writes, ${count} client${count === 1 ? '' : 's'}`,
-        beside: called,
-        ours: sideOf(ours),
-        theirs: sideOf(theirs),
-        ratio: spread(ours.map(({ perSecond }, n) => perSecond / (theirs[n]?.perSecond ?? Number.NaN))),
-      }));
-    } finally {
-      await bare.stop();
-    }
-  });
+/** @param leader gives the URL of who leads now */
+async function writingTo(leader: () => Promise<string>, clients: Clients): Promise<Writing> {
+  const url = await leader();
+  await clients.order({ kind: 'lay', url });
+  await warmUp(clients, url);
+  return async (count) =>
+    loaded(await clients.order({ kind: 'load', url: await leader(), run: 'floor', clients: count, ...LOAD }));
+}
 
-async function startBare(isSecure: boolean): Promise<Readonly<{ url: string; stop: () => Promise<void> }>> {
+async function inTurns(
+  own: Writing,
+  others: ReadonlyMap<string, Writing>,
+  count: number,
+  rounds: number,
+): Promise<readonly Rates[]> {
+  const ours: Loaded[] = [];
+  const rivals = Array.from(others, ([beside, write]) => ({ beside, write, loads: [] as Loaded[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const { write, loads } of [{ write: own, loads: ours }, ...rivals]) {
+      await untilQuiet();
+      loads.push(await write(count));
+    }
+  return rivals.map(({ beside, loads }) => ({
+    kind: 'rates',
+    what: `writes, ${count} client${count === 1 ? '' : 's'}`,
+    beside,
+    ours: sideOf(ours),
+    theirs: sideOf(loads),
+    ratio: spread(ours.map(({ perSecond }, n) => perSecond / (loads[n]?.perSecond ?? Number.NaN))),
+  }));
+}
+
+type Started = Readonly<{ url: string; stop: () => Promise<void> }>;
+
+async function startBare(program: string, { isSecure, kind }: Bare): Promise<Started> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-floor-'));
   if (isSecure) {
     const certificate = await ownCertificate(directory)({ addresses: [], names: [] });
@@ -58,7 +97,7 @@ async function startBare(isSecure: boolean): Promise<Readonly<{ url: string; sto
   }
   const [leader = 0, ...followers] = await freePorts(3);
   const start = async (...ports: readonly number[]) => {
-    const args = ['--import', 'tsx', NODE, directory, ...ports.map(String)];
+    const args = [program, directory, kind, ...ports.map(String)];
     const node = new RunningProcess(process.execPath, args, { ipc: true });
     await node.sent('ready');
     return node;

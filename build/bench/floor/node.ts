@@ -1,7 +1,7 @@
 /**
  * The least that a write takes in Node: it is on the disks of two of three processes, which speak MessagePack over TLS,
- * before a console is told. No terms, no rules, no records, nothing that would survive a crash.
- * `node.ts DIRECTORY PORT [PORT OF A FOLLOWER…]`: whoever has followers leads. Sends `ready` over IPC. Where the directory
+ * before a console is told. No terms, no NeDB, nothing that would survive a crash, and no records unless it is told `rules`.
+ * `node.ts DIRECTORY bare|rules PORT [PORT OF A FOLLOWER…]`: whoever has followers leads. Sends `ready` over IPC. Where the directory
  * has no `tls.json` it speaks without TLS, to tell what that costs.
  */
 import { existsSync, fdatasync, openSync, readFileSync, write } from 'node:fs';
@@ -10,9 +10,13 @@ import { connect as connectBare, createServer as serveBare, type Socket } from '
 import { join } from 'node:path';
 import { connect, createServer } from 'node:tls';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { inOneWrite } from '../../../electron/http/one-write.ts';
 import { decodeBody, encodeFrame, FrameReader } from '../../../electron/links/frames.ts';
+import type { Params } from '../../../shared/contract/protocol.ts';
+import { Rules } from './rules.ts';
 
-const [directory = '', port = '', ...followers] = process.argv.slice(2);
+const [directory = '', kind, port = '', ...followers] = process.argv.slice(2);
+const rules = kind === 'rules' ? new Rules() : null;
 const secret = join(directory, 'tls.json');
 const credentials = existsSync(secret)
   ? (JSON.parse(readFileSync(secret, 'utf8')) as Readonly<{ key: string; cert: string }>)
@@ -61,14 +65,25 @@ function listen(socket: Socket, heard: (value: unknown, body: Uint8Array) => voi
 
 function follow(): void {
   const meet = (socket: Socket) => {
-    const keep = disk((n) => socket.write(encodeFrame(n)));
-    listen(socket, (batch, body) => keep((batch as { n: number }).n, body));
+    const unapplied: string[] = [];
+    const keep = disk((n) => {
+      socket.write(encodeFrame(n));
+      // Behind the answer, where it keeps nobody waiting.
+      const entries = unapplied.splice(0);
+      rules?.apply(entries);
+    });
+    listen(socket, (batch, body) => {
+      const { n, entries } = batch as { n: number; entries: readonly string[] };
+      keep(n, body);
+      unapplied.push(...entries);
+    });
   };
   const server = credentials === null ? serveBare(meet) : createServer(credentials, meet);
   server.listen(Number(port), '127.0.0.1', () => process.send?.('ready'));
 }
 
-type Asked = Readonly<{ socket: WebSocket; id: number; params: unknown }>;
+type Asked = Readonly<{ socket: WebSocket; stream: Socket; id: number; entry: string }>;
+const entriesOf = (asked: readonly Asked[]) => asked.map(({ entry }) => entry);
 
 function lead(): void {
   /** The newest batch on each one's disk, this one's first. */
@@ -78,8 +93,13 @@ function lead(): void {
     reached[who] = n;
     const committed = reached.toSorted((a, b) => b - a)[Math.floor(reached.length / 2)] ?? 0;
     for (let [first] = open; first !== undefined && first.n <= committed; [first] = open) {
-      for (const { socket, id } of first.asked) socket.send(JSON.stringify({ id, result: { ok: true } }));
       open.shift();
+      propose();
+      rules?.apply(entriesOf(first.asked));
+      for (const { socket, stream, id } of first.asked) {
+        inOneWrite(stream);
+        socket.send(JSON.stringify({ id, result: { ok: true } }));
+      }
     }
   };
   const sockets = followers.map((each, n) => {
@@ -93,11 +113,13 @@ function lead(): void {
   });
   const keep = disk((n) => advance(0, n));
   let [waiting, last]: [Asked[], number] = [[], 0];
+  /** One batch at a time: what comes meanwhile is the next. */
   const propose = () => {
+    if (waiting.length === 0 || open.length > 0) return;
     const [n, asked] = [(last += 1), waiting];
     waiting = [];
     open.push({ n, asked });
-    const frame = encodeFrame({ n, writes: asked.map(({ params }) => params) });
+    const frame = encodeFrame({ n, entries: entriesOf(asked) });
     for (const socket of sockets) socket.write(frame);
     keep(n, frame);
   };
@@ -106,18 +128,14 @@ function lead(): void {
     'connection',
     (socket, { socket: stream }) => {
       socket.on('message', (data: Buffer) => {
-        const { id, request, params } = JSON.parse(data.toString()) as {
+        const text = data.toString();
+        const { id, request, params } = JSON.parse(text) as {
           id: number;
           request: string;
-          params: unknown;
+          params: Params<'execute'>;
         };
-        // What is answered in one turn leaves in one write.
-        if (stream.writableCorked === 0) {
-          stream.cork();
-          setImmediate(() => stream.uncork());
-        }
         if (request === 'hello') return socket.send(JSON.stringify({ id, result: {} }));
-        waiting.push({ socket, id, params });
+        waiting.push({ socket, stream, id, entry: rules?.entryOf(params) ?? text });
         if (waiting.length === 1) setImmediate(propose);
       });
     },

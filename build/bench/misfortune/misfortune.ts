@@ -7,6 +7,7 @@ import { type Loaded, loaded, sideOf } from '../loaded.ts';
 import { type Metrics, metricsOf } from '../metrics-of.ts';
 import type { Part, Result } from '../part.ts';
 import { spread } from '../spread.ts';
+import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
 import { CLIENTS, type Stroke, STROKES, SYNC_MS } from './strokes.ts';
 
@@ -36,6 +37,7 @@ function struck({ what, must, strike }: Stroke, rounds: number): Promise<readonl
   return withClients({ env }, async (shop, clients) => {
     const leader = await shop.untilLed();
     await clients.order({ kind: 'lay', url: shop.url(leader) });
+    await warmUp(clients, shop.url(leader));
     const followers = shop.numbers.filter((number) => number !== leader);
     const end = await strike(shop, followers, slow);
     const loads = await load(clients, shop.url(await shop.untilLed()), rounds);
@@ -52,6 +54,7 @@ const losing = (rounds: number) =>
     const leader = await shop.untilLed();
     const clients = shop.clientsOn(leader);
     await clients.order({ kind: 'lay', url: shop.url });
+    await warmUp(clients, shop.url);
     const metrics = () => Promise.all(shop.numbers.map((number) => shop.metrics(number)));
     const quiet = await load(clients, shop.url, rounds);
     const results = told('quiet, each on a computer of its own', undefined, quiet, await metrics());

@@ -1,0 +1,21 @@
+import { cpus } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
+
+/** A workstation takes a snapshot once it has had nothing to do for a second. */
+const AFTERMATH_MS = 1_200;
+const LOOK_MS = 200;
+/** A machine that has other things to do is not waited for longer. */
+const MAX_LOOKS = 25;
+const BUSY_CORES = 0.3;
+
+const busyMs = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
+
+/** Resolves once what the last load left to do is done: it would else be held against whoever is measured next. */
+export async function untilQuiet(): Promise<void> {
+  await pause(AFTERMATH_MS);
+  for (let look = 0; look < MAX_LOOKS; look++) {
+    const before = busyMs();
+    await pause(LOOK_MS);
+    if (busyMs() - before <= BUSY_CORES * LOOK_MS) return;
+  }
+}
