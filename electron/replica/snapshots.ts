@@ -11,6 +11,8 @@ import { type KnownSegments, Recount } from './recount.ts';
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
 const SLICE_MS = 4;
+/** Shorter than those of loading: changes are applied in the same turns. */
+const CHECKING_MS = 1;
 
 /**
  * Writes the frozen state as the newest snapshot; resolves with its size when it is durable. Rejects with StateError,
@@ -30,9 +32,14 @@ export async function writeSnapshot(
     // One that does not come to what it says must never replace the log.
     const recount = new Recount(known);
     for (const slice of slices(frozen.records)) {
+      // Not by their length: a segment that was packed well takes long to check.
+      let sliceEnd = performance.now() + CHECKING_MS;
       for (const record of slice) {
         recount.take(record);
         characters += record.length;
+        if (performance.now() < sliceEnd) continue;
+        await turn();
+        sliceEnd = performance.now() + CHECKING_MS;
       }
       await writer.write(slice);
       await turn();
