@@ -8,6 +8,7 @@ describe('where a member is dialled', () => {
     const book = new PeerBook();
     book.replace('roster', [['b', [at('10.0.0.1'), at('10.0.0.2')]]]);
     book.replace('seen', [['b', [at('10.0.0.2'), at('10.0.0.3')]]]);
+    expect(book.peers(['b'])[0]?.addresses[0]).toEqual(at('10.0.0.2'));
     book.connected('b', at('10.0.0.4'));
     const [peer] = book.peers(['b']);
     expect(peer?.addresses.map(({ host }) => host)).toEqual(['10.0.0.4', '10.0.0.2', '10.0.0.3', '10.0.0.1']);
@@ -16,6 +17,7 @@ describe('where a member is dialled', () => {
   it('is forgotten where its source knows it no more', () => {
     const book = new PeerBook();
     book.replace('seen', [['b', [at('10.0.0.3')]]]);
+    expect(book.peers(['b'])).toEqual([{ id: 'b', addresses: [at('10.0.0.3')] }]);
     book.replace('seen', []);
     expect(book.peers(['b'])).toEqual([{ id: 'b', addresses: [] }]);
   });

@@ -18,29 +18,35 @@ export class PeerBook {
     seen: new Map(),
     roster: new Map(),
   };
+  /** What those come to, until one of them changes: links ask for everybody every second. */
+  readonly #merged = new Map<NodeId, readonly Address[]>();
 
   /** What one source knows now, of everybody; what it knew before is forgotten. */
   replace(source: Source, known: Iterable<readonly [NodeId, readonly Address[]]>): void {
     this.#sources[source] = new Map(known);
+    this.#merged.clear();
   }
 
   /** A member is, or was until now, connected from there. */
   connected(id: NodeId, address: Address): void {
     this.#sources.connected.set(id, [address]);
+    this.#merged.delete(id);
   }
 
   /** Each of these members with the addresses to try, likeliest first. */
   peers(ids: readonly NodeId[]): readonly Peer[] {
-    return ids.map((id) => ({ id, addresses: this.#addressesOf(id) }));
+    return ids.map((id) => ({ id, addresses: this.#merged.get(id) ?? this.#merge(id) }));
   }
 
-  #addressesOf(id: NodeId): readonly Address[] {
+  #merge(id: NodeId): readonly Address[] {
     const all = ORDER.flatMap((source) => this.#sources[source].get(id) ?? []);
     const seen = new Set<string>();
     const distinct = all.filter(({ host, port }) => {
       const key = `${host} ${port}`;
       return !seen.has(key) && seen.add(key);
     });
-    return distinct.slice(0, MAX_TRIED);
+    const tried = distinct.slice(0, MAX_TRIED);
+    this.#merged.set(id, tried);
+    return tried;
   }
 }

@@ -29,11 +29,12 @@ export function tickHeartbeats(server: Server, leading: Leading): void {
 function heartbeatPace(server: Server, { peers }: Leading): number {
   const { heartbeatTicks, electionTicks } = server.options;
   const slow = 2 * heartbeatTicks;
-  const known = configuration(server);
-  if (votersOf(known).filter((id) => id !== server.id).length < 2 || 2 * slow > electionTicks)
-    return heartbeatTicks;
-  for (const [id, { state, match, waitedTicks, silentTicks }] of peers) {
-    if (!isVoter(known, id)) continue;
+  const others = votersOf(configuration(server)).filter((id) => id !== server.id);
+  if (others.length < 2 || 2 * slow > electionTicks) return heartbeatTicks;
+  for (const id of others) {
+    const peer = peers.get(id);
+    if (peer === undefined) continue;
+    const { state, match, waitedTicks, silentTicks } = peer;
     const isAtRest = state === 'replicate' && match === server.log.lastIndex && waitedTicks > electionTicks;
     if (!isAtRest || silentTicks > slow) return heartbeatTicks;
   }
@@ -89,7 +90,7 @@ export function sendHeartbeats(server: Server, leading: Leading, learners: Learn
 
 function hasBusyLearner(server: Server, { peers }: Leading): boolean {
   const known = configuration(server);
-  for (const [id, peer] of peers) if (!isVoter(known, id) && !isAtRest(server, peer)) return true;
+  for (const [id, peer] of peers) if (!isAtRest(server, peer) && !isVoter(known, id)) return true;
   return false;
 }
 

@@ -52,9 +52,17 @@ export function sampled(log: PresenceLog, { hour, online, members }: PresenceSam
   return { hour, members: rows.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }
 
+/** A log changes once an hour, and who leads asks it about everybody twice a second. */
+const counted = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
+
 /** Share of the last 14 days' samples that it was in, 0 … 1; of those before a shop's first day it was in none. */
-export function presenceOf({ members }: PresenceLog, id: string): number {
-  const bits = members.find(([other]) => other === id)?.[1] ?? '';
+export function presenceOf(log: PresenceLog, id: string): number {
+  const shares = counted.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
+  counted.set(log, shares);
+  return shares.get(id) ?? 0;
+}
+
+function shareOf(bits: string): number {
   let ones = 0;
   for (const digit of bits) ones += ONES[parseInt(digit, 16)] ?? 0;
   return ones / PRESENCE_HOURS;
