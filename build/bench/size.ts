@@ -9,7 +9,7 @@ import { spread } from './spread.ts';
 const SIZES = [1, 3, 30] as const;
 /** Long enough for questions to have become rare and for who votes to be settled. */
 const SETTLE_MS = 60_000;
-const REST_MS = 30_000;
+const REST_MS = 20_000;
 /** So few that a computer of two cores has time for all thirty, and as many a second whatever the size. */
 const LOAD = { warmUpMs: 0, operation: 'write', clients: 4, everyMs: 50 } as const;
 /** Until V8 has compiled what a change takes. */
@@ -29,32 +29,37 @@ export const size: Part = {
   },
 };
 
-type AtRest = Readonly<{ percent: number; sent: number }>;
+type AtRest = Readonly<{ percent: readonly number[]; sent: readonly number[] }>;
 
 async function costs(shop: LanShop, called: string): Promise<readonly Figure[]> {
   await pause(SETTLE_MS);
   const leader = await shop.untilLed();
   const [another] = shop.numbers.filter((number) => number !== leader);
-  const resting = await Promise.all(
-    [leader, another ?? leader].map((number) => during(shop, number, () => pause(REST_MS))),
-  );
-  const [led, followed] = resting.map(({ seconds, processorSeconds, sent }) => ({
-    percent: (100 * processorSeconds) / seconds,
-    sent: sent / 1_000 / seconds,
-  })) as [AtRest, AtRest]; // As many as were looked at.
+  const [led, followed] = await Promise.all([resting(shop, leader), resting(shop, another ?? leader)]);
+  const atRest = spread(led.percent).median / 100;
 
   const figure = (what: string, unit: Figure['unit'], sample: readonly number[], must?: string): Figure => ({
     ...{ kind: 'figure', what: `${called}: ${what}`, unit, times: sample.length, ours: spread(sample) },
     ...(must === undefined ? {} : { must }),
   });
   return [
-    figure('the leader sends, at rest', 'kB/s', [led.sent], '25 kB/s'),
-    figure('the leader’s share of a core, at rest', '%', [led.percent], '1 %'),
+    figure('the leader sends, at rest', 'kB/s', led.sent, '25 kB/s'),
+    figure('the leader’s share of a core, at rest', '%', led.percent, '1 %'),
     ...(another === undefined
       ? []
-      : [figure('another one’s share of a core, at rest', '%', [followed.percent], '1 %')]),
-    figure('processor time of the leader for a write', 'µs', await writing(shop, leader, led.percent / 100)),
+      : [figure('another one’s share of a core, at rest', '%', followed.percent, '1 %')]),
+    figure('processor time of the leader for a write', 'µs', await writing(shop, leader, atRest)),
   ];
+}
+
+/** Its share of a core and the kB/s that it sends, by stretches. */
+async function resting(shop: LanShop, number: number): Promise<AtRest> {
+  const stretches: Stretch[] = [];
+  for (let n = 0; n < TIMES; n++) stretches.push(await during(shop, number, () => pause(REST_MS)));
+  return {
+    percent: stretches.map(({ processorSeconds, seconds }) => (100 * processorSeconds) / seconds),
+    sent: stretches.map(({ sent, seconds }) => sent / 1_000 / seconds),
+  };
 }
 
 /** @param atRest what of a core it takes all the time @returns µs a write, by stretches that it led */
