@@ -1,0 +1,10 @@
+/**
+ * What Node is started with for a workstation without a window: unlike those in `engine.ts`, these cannot be set once it runs.
+ * Both keep the pauses of garbage collection short (docs/performance.md); nothing else depends on them.
+ */
+export const NODE_FLAGS = [
+  // As many threads for V8 as there are cores to spare. Node's four take the event loop's core where there are two.
+  '--v8-pool-size=0',
+  // Half of V8's room for new objects, in MB: a pause is as long as it takes to copy those that are still in use.
+  '--max-semi-space-size=8',
+] as const;
