@@ -40,6 +40,8 @@ function struck({ what, must, strike }: Stroke, rounds: number): Promise<readonl
     await warmUp(clients, shop.url(leader));
     const followers = shop.numbers.filter((number) => number !== leader);
     const end = await strike(shop, followers, slow);
+    // Who was started again for it has compiled nothing yet.
+    if (slow.size > 0) await warmUp(clients, shop.url(await shop.untilLed()));
     const loads = await load(clients, shop.url(await shop.untilLed()), rounds);
     end();
     await pause(REST_MS);
