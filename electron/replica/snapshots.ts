@@ -10,8 +10,9 @@ import { type KnownSegments, Recount } from './recount.ts';
 /** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
-const SLICE_MS = 4;
-/** Shorter than those of loading: changes are applied in the same turns. */
+/** So long the event loop is held at a time. */
+const LOADING_MS = 4;
+/** Shorter: changes are applied in the same turns. */
 const CHECKING_MS = 1;
 
 /**
@@ -32,7 +33,7 @@ export async function writeSnapshot(
     // One that does not come to what it says must never replace the log.
     const recount = new Recount(known);
     for (const slice of slices(frozen.records)) {
-      // Not by their length: a segment that was packed well takes long to check.
+      // By the clock as well: a segment that was packed well is short, and takes long to check.
       let sliceEnd = performance.now() + CHECKING_MS;
       for (const record of slice) {
         recount.take(record);
@@ -78,14 +79,14 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
  */
 export async function loadSnapshot(storage: Storage, goOn: () => boolean): Promise<Machine | null> {
   const machine = new Machine();
-  let sliceEnd = performance.now() + SLICE_MS;
+  let sliceEnd = performance.now() + LOADING_MS;
   for await (const records of storage.readSnapshot()) {
     for (const record of records) {
       machine.restore(record);
       if (performance.now() < sliceEnd) continue;
       await turn();
       if (!goOn()) return null;
-      sliceEnd = performance.now() + SLICE_MS;
+      sliceEnd = performance.now() + LOADING_MS;
     }
   }
   machine.restored();
