@@ -178,6 +178,8 @@ it('in the evening the records have the grams that the scale has', async () => {
     const takes = Math.round(job.weightMg * (0.95 + random.between(0, 100) / 1_000));
     const take = (spool: string, mg: number) => real.set(spool, (real.get(spool) ?? 0) - mg);
     if (changes < 3 && started > 6 + changes * 8) {
+      // Counted before anything is waited for: the other operator may come to the same point meanwhile.
+      changes += 1;
       const others = spools.filter(
         ({ id, printer }) =>
           id !== print.spool &&
@@ -194,12 +196,12 @@ it('in the evening the records have the grams that the scale has', async () => {
         });
         // The other operator prints from it since: the next one will do.
         if (status >= 300) continue;
-        changes += 1;
         take(print.spool, Math.round(takes / 3));
         take(other.id, takes - Math.round(takes / 3));
         await me.mustDo({ type: 'job.finish', id: job.id, print: print.id });
         return;
       }
+      changes -= 1;
     }
     if (failures === 0 && started > 12) {
       failures += 1;
