@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Entry, SnapshotMeta } from '../raft/types.ts';
 import { ApplyQueue } from './apply-queue.ts';
 
@@ -9,6 +9,12 @@ const snapshot: SnapshotMeta = {
   term: 1,
   configuration: { voters: ['a'], outgoing: [], learners: [] },
 };
+
+// Where a slice ends must not depend on what else the machine has to do.
+let now = 0;
+const take = (ms: number) => void (now += ms);
+beforeEach(() => void vi.spyOn(performance, 'now').mockImplementation(() => now));
+afterEach(() => vi.restoreAllMocks());
 
 type Doings = {
   prepare?: (index: number) => Iterator<unknown>;
@@ -49,7 +55,7 @@ it('keeps the order of entries and snapshots, and applies nothing within the cal
 it('applies nothing that a snapshot holds which came in meanwhile, and waits for none of it', async () => {
   const one = queue({
     apply: (index) => {
-      for (const end = performance.now() + 10; performance.now() < end;);
+      take(10);
       // Told in the middle of a long batch.
       if (index === 2) setImmediate(() => one.made.push({ snapshot }));
     },
@@ -66,15 +72,18 @@ it('applies nothing that a snapshot holds which came in meanwhile, and waits for
   expect(one.made.waitingBytes).toBe(0);
 });
 
-it('never holds the event loop: a long log is applied in slices', async () => {
-  const slow = () => {
-    for (const end = performance.now() + 1; performance.now() < end;);
-  };
-  const one = queue({ apply: slow });
-  one.made.push({ entries: entries(1, 60) });
+it.each([60, 3, 1])('never holds the event loop with a long log that came in batches of %i', async (size) => {
+  let [inThisTurn, most] = [0, 0];
+  const one = queue({
+    apply: () => {
+      take(1);
+      if (inThisTurn++ === 0) setImmediate(() => (inThisTurn = 0));
+      most = Math.max(most, inThisTurn);
+    },
+  });
+  for (let from = 1; from <= 60; from += size) one.made.push({ entries: entries(from, from + size - 1) });
   await idle(one, 60);
-  // 60 ms of work at 8 ms a slice, each of which ends with the others having their turn.
-  expect(one.told.filter((what) => what === 'slice').length).toBeGreaterThanOrEqual(6);
+  expect(most).toBe(2);
 });
 
 it('never holds the event loop with a single large entry: what is done for it before has slices too', async () => {
@@ -82,7 +91,7 @@ it('never holds the event loop with a single large entry: what is done for it be
   const one = queue({
     *prepare() {
       for (let n = 0; n < 30; n++) {
-        for (const end = performance.now() + 1; performance.now() < end;);
+        take(1);
         steps += 1;
         yield;
       }

@@ -74,6 +74,8 @@ export class ApplyQueue {
     try {
       // Never within `push`: whoever pushes may be in the middle of something that applying would disturb.
       await Promise.resolve();
+      // One for all batches that wait: nobody else has a turn between two of them.
+      this.#sliceEnd = performance.now() + SLICE_MS;
       for (let work = this.#work.shift(); work !== undefined && !this.#stopped; work = this.#work.shift()) {
         this.#underWayBytes = bytesOf(work);
         this.#waitingBytes -= this.#underWayBytes;
@@ -101,7 +103,6 @@ export class ApplyQueue {
   }
 
   async #applyAll(entries: readonly Entry[]): Promise<void> {
-    this.#sliceEnd = performance.now() + SLICE_MS;
     for (const entry of entries) {
       const steps = this.#prepare(entry);
       while (steps.next().done !== true) if (this.#isSliceOver() && !(await this.#goesOn())) return;
