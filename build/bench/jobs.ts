@@ -1,57 +1,61 @@
-/** What a long history costs: the same writes with no job on record, and with 100,000 finished ones. */
+/** What a long history costs: the same writes with 1,000 finished jobs on record and with 100,000, in turns. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { createShop, type ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import { buildState } from '../measure/large/build.ts';
 import { FINISHED } from '../measure/large/history.ts';
 import { type Clients, startClients } from './client/clients.ts';
-import { cost, memory, REST_MS, total } from './growth.ts';
+import { costOf, flatness, memory, REST_MS, STRETCH, write } from './cost.ts';
+import { inTurns } from './in-turns.ts';
 import type { Figure, Part } from './part.ts';
 
+const FEW = 1_000;
 const WRITES = 100_000;
+const called = (finished: number) => `${finished} finished jobs`;
 
 export const jobs: Part = {
   name: 'jobs',
-  async measure() {
-    const without = await written('no job on record', () => Promise.resolve());
-    return [
-      ...without,
-      ...(await written(`${FINISHED} finished jobs`, (shop) => buildState(shop, shop.numbers))),
-    ];
-  },
+  measure: ({ rounds }) =>
+    withJobs(FINISHED, async (large, itsClients) => {
+      const figures = await memories(large, itsClients);
+      const costs = await withJobs(FEW, async (small, clients) => {
+        await work(small, clients);
+        return inTurns(
+          rounds,
+          () => costOf(large, itsClients, STRETCH),
+          () => costOf(small, clients, STRETCH),
+        );
+      });
+      return [...figures, ...flatness(called(FINISHED), called(FEW), costs)];
+    }),
 };
 
-/** @param lay puts into the shop's directories what it begins with */
-async function written(
-  called: string,
-  lay: (shop: ShopProcesses) => Promise<unknown>,
-): Promise<readonly Figure[]> {
+async function withJobs<T>(
+  finished: number,
+  use: (shop: ShopProcesses, clients: Clients) => Promise<T>,
+): Promise<T> {
   const shop = await createShop();
+  const clients = startClients();
   try {
-    await lay(shop);
+    await buildState(shop, shop.numbers, finished);
     await shop.startAll();
-    const leader = await shop.untilLed();
-    const clients = startClients();
-    try {
-      return await figures(shop, clients, shop.url(leader), called);
-    } finally {
-      clients.end();
-    }
+    return await use(shop, clients);
   } finally {
+    clients.end();
     await shop.stopAll();
   }
 }
 
-async function figures(
-  shop: ShopProcesses,
-  clients: Clients,
-  url: string,
-  called: string,
-): Promise<readonly Figure[]> {
+async function work(shop: ShopProcesses, clients: Clients): Promise<void> {
+  await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
+  await write(shop, clients, WRITES);
+}
+
+async function memories(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
+  const look = (when: string) => memory(shop, `${when}, with ${called(FINISHED)}`, '200 MB');
   await pause(REST_MS);
-  const atRest = await memory(shop, `at rest, with ${called}`, '200 MB');
-  await clients.order({ kind: 'lay', url });
-  const { entries } = await total(shop);
-  const writing = await cost(shop, clients, entries + WRITES, `with ${called}`);
+  const atRest = await look('at rest');
+  await work(shop, clients);
+  const atOnce = await look(`right after ${WRITES} writes`);
   await pause(REST_MS);
-  return [atRest, writing, await memory(shop, `after ${WRITES} writes, with ${called}`, '200 MB')];
+  return [atRest, atOnce, await look(`${REST_MS / 1_000} s after them`)];
 }

@@ -1,6 +1,7 @@
 /** What loads did, one by one and over the rounds. */
 import type { Done } from './client/orders.ts';
-import type { Side } from './part.ts';
+import { ratioOf, type Turns } from './in-turns.ts';
+import type { Rates, Side } from './part.ts';
 import { spread } from './spread.ts';
 
 /** One load. Times in ms. */
@@ -26,3 +27,9 @@ export const sideOf = (loads: readonly Loaded[]): Side => ({
   refused: loads.reduce((sum, { refused }) => sum + refused, 0),
   unanswered: loads.reduce((sum, { unanswered }) => sum + unanswered, 0),
 });
+
+/** Loads that were made in turns, side by side. */
+export function compared([ours, theirs]: Turns<Loaded>): Pick<Rates, 'ours' | 'theirs' | 'ratio'> {
+  const rates = (loads: readonly Loaded[]) => loads.map(({ perSecond }) => perSecond);
+  return { ours: sideOf(ours), theirs: sideOf(theirs), ratio: ratioOf([rates(ours), rates(theirs)]) };
+}

@@ -2,9 +2,11 @@
 import { until } from '../../electron/testing/until.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
-import { loopDelayOf } from './metrics-of.ts';
+import { STRETCH, write } from './cost.ts';
+import { type LoopDelay, loopDelayOf } from './metrics-of.ts';
 import type { Figure, Part } from './part.ts';
-import { spread } from './spread.ts';
+import { untilQuiet } from './quiet.ts';
+import { figureOf, spread } from './spread.ts';
 import { withClients } from './with-clients.ts';
 
 /** Long enough for several snapshots. */
@@ -23,7 +25,10 @@ export const loop: Part = {
           busy(shop, clients, 'alone on a quiet machine, '),
         ),
       );
-    return [...overRounds(alone), ...(await withClients({}, measure))];
+    return [
+      ...overRounds(alone),
+      ...(await withClients({}, (shop, clients) => ofThree(shop, clients, rounds))),
+    ];
   },
 };
 
@@ -38,32 +43,39 @@ function overRounds(rounds: readonly (readonly Figure[])[]): readonly Figure[] {
 /** Much is written, and imported. @param where put before what is measured */
 async function busy(shop: ShopProcesses, clients: Clients, where = ''): Promise<readonly Figure[]> {
   await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
-  const written = await during(shop, `${where}while 64 clients write`, () => load(shop, clients, 'loop'));
+  const written = await during(shop, `${where}while 64 clients write`, () => load(shop, clients));
   const imported = await during(shop, `${where}while ${ROWS * FILES} rows are imported`, async () => {
     for (let file = 0; file < FILES; file++) await importRows(shop.url(await shop.untilLed()), file);
   });
   return [...written, ...imported];
 }
 
-const load = async (shop: ShopProcesses, clients: Clients, run: string) =>
+const load = async (shop: ShopProcesses, clients: Clients) =>
   clients.order({
-    ...{ kind: 'load', url: shop.url(await shop.untilLed()), run, warmUpMs: 0, ms: LOAD_MS },
+    ...{ kind: 'load', url: shop.url(await shop.untilLed()), run: 'loop', warmUpMs: 0, ms: LOAD_MS },
     ...{ operation: 'write', clients: 64 },
   });
 
-async function measure(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
+async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): Promise<readonly Figure[]> {
   const whileBusy = await busy(shop, clients);
-  const led = await shop.untilLed();
-  const follower = shop.numbers.find((number) => number !== led) ?? 1;
+  const caughtUp: (readonly Figure[])[] = [];
+  for (let round = 0; round < rounds; round++) caughtUp.push(await catchUp(shop, clients));
+  return [...whileBusy, ...overRounds(caughtUp)];
+}
+
+/** A follower has missed so much that it needs a snapshot. */
+async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
+  const leader = await shop.untilLed();
+  const follower = shop.numbers.find((number) => number !== leader) ?? 1;
   await shop.kill(follower);
-  await load(shop, clients, 'missed');
-  const caughtUp = await during(shop, 'while one catches up', async () => {
-    await shop.start(follower);
-    // It keeps count from the first look on.
-    await loopDelayOf(shop.url(follower));
-    await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
-  });
-  return [...whileBusy, ...caughtUp];
+  await write(shop, clients, 2 * STRETCH);
+  await untilQuiet();
+  await shop.start(follower);
+  const look = () => Promise.all([loopDelayOf(shop.url(follower)), loopDelayOf(shop.url(leader))]);
+  await look();
+  await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
+  const [own, leaders] = await look();
+  return [...told('of one that catches up', [own]), ...told('of its leader meanwhile', [leaders])];
 }
 
 /** Each look at the delay begins it anew, so nobody else may ask for metrics meanwhile. */
@@ -72,20 +84,19 @@ async function during(
   when: string,
   work: () => Promise<unknown>,
 ): Promise<readonly Figure[]> {
-  const look = () =>
-    Promise.all(
-      shop.numbers.filter((number) => shop.isRunning(number)).map((number) => loopDelayOf(shop.url(number))),
-    );
+  const look = () => Promise.all(shop.numbers.map((number) => loopDelayOf(shop.url(number))));
   await look();
   await work();
-  const delays = await look();
-  const figure = (what: string, ms: readonly number[]): Figure => ({
-    ...{ kind: 'figure', what: `delay of the event loop ${when}: ${what}`, unit: 'ms' },
-    ...{ times: ms.length, ours: spread(ms) },
-  });
+  return told(when, await look());
+}
+
+function told(when: string, delays: readonly LoopDelay[]): readonly Figure[] {
   const p99 = delays.map(({ p99Ms }) => p99Ms);
   const longest = delays.map(({ longestMs }) => longestMs);
-  return [{ ...figure('p99', p99), must: '10 ms' }, figure('longest', longest)];
+  return [
+    figureOf(`delay of the event loop ${when}: p99`, 'ms', p99, '10 ms'),
+    figureOf(`delay of the event loop ${when}: longest`, 'ms', longest),
+  ];
 }
 
 async function importRows(url: string, file: number): Promise<void> {

@@ -18,8 +18,10 @@ export const metricsOf = async (url: string): Promise<Metrics> =>
 export const valuesOf = async (url: string): Promise<(name: string) => number> =>
   valuesIn(await (await fetch(`${url}/metrics`)).text());
 
+export type LoopDelay = Readonly<{ p99Ms: number; longestMs: number }>;
+
 /** How late the event loop was since this was last asked. */
-export async function loopDelayOf(url: string): Promise<Readonly<{ p99Ms: number; longestMs: number }>> {
+export async function loopDelayOf(url: string): Promise<LoopDelay> {
   const value = await valuesOf(url);
   const ms = (quantile: string) =>
     value(`printraft_event_loop_delay_seconds{quantile="${quantile}"}`) * 1_000;

@@ -33,7 +33,7 @@ export type Figure = Readonly<{
   kind: 'figure';
   what: string;
   /** '': a count. */
-  unit: 'ms' | 'µs' | 'MB' | 'kB/s' | '%' | '';
+  unit: 'ms' | 'µs' | 'MB' | 'kB/s' | '%' | '×' | '';
   times: number;
   ours: Spread;
   theirs?: Spread;

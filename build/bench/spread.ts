@@ -1,4 +1,4 @@
-import type { Spread } from './part.ts';
+import type { Figure, Spread } from './part.ts';
 
 /** The median of an even sample lies between the two in the middle. Throws on an empty sample. */
 export function spread(sample: readonly number[]): Spread {
@@ -8,3 +8,18 @@ export function spread(sample: readonly number[]): Spread {
   if (below === undefined || above === undefined) throw new RangeError('There is nothing in the sample.');
   return { median: (below + above) / 2, least: Math.min(...sorted), most: Math.max(...sorted) };
 }
+
+/** Throws on an empty sample. */
+export const figureOf = (
+  what: string,
+  unit: Figure['unit'],
+  sample: readonly number[],
+  must?: string,
+): Figure => ({
+  kind: 'figure',
+  what,
+  unit,
+  times: sample.length,
+  ours: spread(sample),
+  ...(must === undefined ? {} : { must }),
+});

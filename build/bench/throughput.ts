@@ -1,10 +1,9 @@
 /** Writes and reads a second over a console's WebSocket, in rounds that alternate with etcd where that is asked for. */
 import type { Operation } from './client/operations.ts';
 import { Etcd } from './etcd/etcd.ts';
-import { type Loaded, loaded, sideOf } from './loaded.ts';
+import { compared, type Loaded, loaded, sideOf } from './loaded.ts';
 import type { Part, Rates } from './part.ts';
 import { untilQuiet } from './quiet.ts';
-import { spread } from './spread.ts';
 import { warmUp } from './warm-up.ts';
 import { withClients } from './with-clients.ts';
 import { share } from './words.ts';
@@ -68,12 +67,10 @@ function resultOf(
   ours: readonly Loaded[],
   theirs: readonly Loaded[],
 ): Rates {
-  const ratios = ours.map(({ perSecond }, round) => perSecond / (theirs[round]?.perSecond ?? Number.NaN));
   return {
     kind: 'rates',
     what: `${NAMES[operation]}, ${clients} client${clients === 1 ? '' : 's'}`,
-    ours: sideOf(ours),
-    ...(theirs.length === 0 ? {} : { theirs: sideOf(theirs), ratio: spread(ratios) }),
+    ...(theirs.length === 0 ? { ours: sideOf(ours) } : compared([ours, theirs])),
     ...(must === undefined ? {} : { must: share(must) }),
     ...(aim === undefined ? {} : { aim: share(aim) }),
   };

@@ -43,10 +43,11 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
 }
 
 /** Of what is little, the tenths count. */
-const amount = (value: number, unit: Figure['unit']) =>
-  unit === 'ms'
-    ? ms(value)
-    : `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`.trimEnd();
+function amount(value: number, unit: Figure['unit']): string {
+  if (unit === 'ms') return ms(value);
+  if (unit === '×') return share(value);
+  return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`.trimEnd();
+}
 const amounts = ({ median, least, most }: Spread, unit: Figure['unit']) =>
   `${amount(median, unit)} (${amount(least, unit)}–${amount(most, unit)})`;
 

@@ -16,6 +16,8 @@ export const Orders = z.discriminatedUnion('kind', [
     run: z.string().min(1).max(24),
     warmUpMs: z.number(),
     ms: z.number(),
+    /** It ends sooner once all clients together have asked so often. */
+    atMost: z.int().positive().optional(),
     /** Ms from what a client asks to what it asks next; absent: it asks again as soon as it has its answer. */
     everyMs: z.number().positive().optional(),
   }),

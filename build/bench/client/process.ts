@@ -96,6 +96,7 @@ async function load({
   run,
   warmUpMs,
   ms,
+  atMost = Infinity,
   everyMs,
 }: Extract<Order, { kind: 'load' }>): Promise<Counted> {
   const lines: readonly Line[] =
@@ -108,8 +109,9 @@ async function load({
   let [refused, unanswered] = [0, 0];
   const begin = performance.now() + warmUpMs;
   const end = begin + ms;
+  const last = next + atMost;
   const client = async (line: Line) => {
-    for (let now = performance.now(); now < end;) {
+    for (let now = performance.now(); now < end && next < last;) {
       const asked = nth(operation, next++, run);
       const fate = await line.ask(asked.request, asked.params).then(
         () => 'done' as const,

@@ -8,10 +8,9 @@ import { RunningProcess } from '../../../electron/testing/running-process.ts';
 import { withBundled } from '../../measure/bundled.ts';
 import type { Clients } from '../client/clients.ts';
 import { Etcd } from '../etcd/etcd.ts';
-import { type Loaded, loaded, sideOf } from '../loaded.ts';
+import { compared, type Loaded, loaded } from '../loaded.ts';
 import type { Part, Rates } from '../part.ts';
 import { untilQuiet } from '../quiet.ts';
-import { spread } from '../spread.ts';
 import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
 
@@ -81,9 +80,7 @@ async function inTurns(
     kind: 'rates',
     what: `writes, ${count} client${count === 1 ? '' : 's'}`,
     beside,
-    ours: sideOf(ours),
-    theirs: sideOf(loads),
-    ratio: spread(ours.map(({ perSecond }, n) => perSecond / (loads[n]?.perSecond ?? Number.NaN))),
+    ...compared([ours, loads]),
   }));
 }
 

@@ -1,12 +1,17 @@
-/** What writing comes to while something goes wrong: how fast, what is refused or never answered, and what memory it leaves. */
-import { setTimeout as pause } from 'node:timers/promises';
+/**
+ * What writing comes to while something goes wrong, in turns with a shop where nothing does: how fast, what is refused or never
+ * answered, and what memory it leaves.
+ */
 import { mayMount } from '../../../electron/testing/disks.ts';
+import type { ShopProcesses } from '../../../electron/testing/shop-processes.ts';
 import type { Clients } from '../client/clients.ts';
+import { inTurns, type Turns } from '../in-turns.ts';
 import { onLan } from '../lan/on-lan.ts';
-import { type Loaded, loaded, sideOf } from '../loaded.ts';
+import { compared, type Loaded, loaded } from '../loaded.ts';
 import { type Metrics, metricsOf } from '../metrics-of.ts';
 import type { Part, Result } from '../part.ts';
-import { spread } from '../spread.ts';
+import { untilQuiet } from '../quiet.ts';
+import { figureOf } from '../spread.ts';
 import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
 import { CLIENTS, type Stroke, STROKES, SYNC_MS } from './strokes.ts';
@@ -14,8 +19,6 @@ import { CLIENTS, type Stroke, STROKES, SYNC_MS } from './strokes.ts';
 const SLOW_SYNC = new URL('../../../electron/testing/slow-sync.mjs', import.meta.url).href;
 const LOST = 0.02;
 const LOAD = { warmUpMs: 500, ms: 2_000, operation: 'write', clients: CLIENTS } as const;
-/** Long enough for what had gathered to be worked off. */
-const REST_MS = 2_000;
 
 export const misfortune: Part = {
   name: 'misfortune',
@@ -34,57 +37,69 @@ function struck({ what, must, strike }: Stroke, rounds: number): Promise<readonl
   const slow = new Set<number>();
   const env = (number: number): Readonly<Record<string, string>> =>
     slow.has(number) ? { NODE_OPTIONS: `--import ${SLOW_SYNC}`, PRINTRAFT_SYNC_MS: `${SYNC_MS}` } : {};
-  return withClients({ env }, async (shop, clients) => {
-    const leader = await shop.untilLed();
-    await clients.order({ kind: 'lay', url: shop.url(leader) });
-    await warmUp(clients, shop.url(leader));
-    const followers = shop.numbers.filter((number) => number !== leader);
-    const end = await strike(shop, followers, slow);
-    // Who was started again for it has compiled nothing yet.
-    if (slow.size > 0) await warmUp(clients, shop.url(await shop.untilLed()));
-    const loads = await load(clients, shop.url(await shop.untilLed()), rounds);
-    end();
-    await pause(REST_MS);
-    const alive = shop.numbers.filter((number) => shop.isRunning(number));
-    return told(what, must, loads, await Promise.all(alive.map((number) => metricsOf(shop.url(number)))));
+  return withClients({}, (quiet, itsClients) =>
+    withClients({ env }, async (shop, clients) => {
+      await itsClients.order({ kind: 'lay', url: await atLeader(quiet) });
+      await warmUp(itsClients, await atLeader(quiet));
+      const leader = await shop.untilLed();
+      await clients.order({ kind: 'lay', url: shop.url(leader) });
+      const end = await strike(
+        shop,
+        shop.numbers.filter((number) => number !== leader),
+        slow,
+      );
+      // Afterwards: who was started again for it has compiled nothing yet, and who is slow is far behind by then.
+      await warmUp(clients, await atLeader(shop));
+      const loads = await inTurns(
+        rounds,
+        async () => load(clients, await atLeader(shop)),
+        async () => load(itsClients, await atLeader(quiet)),
+      );
+      end();
+      const alive = shop.numbers.filter((number) => shop.isRunning(number));
+      return told(what, must, loads, await Promise.all(alive.map((number) => metricsOf(shop.url(number)))));
+    }),
+  );
+}
+
+const atLeader = async (shop: ShopProcesses) => shop.url(await shop.untilLed());
+
+/** On a LAN, where a write takes another way than over the loopback: the same shop with loss and without. */
+function losing(rounds: number): Promise<readonly Result[]> {
+  const what = `${LOST * 100} % of the packets are lost on every link`;
+  return onLan(what, 3, async (shop) => {
+    const clients = shop.clientsOn(await shop.untilLed());
+    await clients.order({ kind: 'lay', url: shop.url });
+    await warmUp(clients, shop.url);
+    const quiet = () => load(clients, shop.url);
+    const lossy = () => {
+      const mend = shop.lose(LOST);
+      return quiet().finally(mend);
+    };
+    const loads = await inTurns(rounds, lossy, quiet);
+    return told(
+      what,
+      undefined,
+      loads,
+      await Promise.all(shop.numbers.map((number) => shop.metrics(number))),
+    );
   });
 }
 
-/** On a LAN, where a write takes another way than over the loopback: without loss first. */
-const losing = (rounds: number) =>
-  onLan(`${LOST * 100} % of the packets are lost on every link`, 3, async (shop) => {
-    const leader = await shop.untilLed();
-    const clients = shop.clientsOn(leader);
-    await clients.order({ kind: 'lay', url: shop.url });
-    await warmUp(clients, shop.url);
-    const metrics = () => Promise.all(shop.numbers.map((number) => shop.metrics(number)));
-    const quiet = await load(clients, shop.url, rounds);
-    const results = told('quiet, each on a computer of its own', undefined, quiet, await metrics());
-    shop.lose(LOST);
-    const lossy = await load(clients, shop.url, rounds, 'lossy');
-    await pause(REST_MS);
-    return [
-      ...results,
-      ...told(`… and ${LOST * 100} % of the packets are lost`, undefined, lossy, await metrics()),
-    ];
-  });
-
-async function load(clients: Clients, url: string, rounds: number, name = 'm'): Promise<readonly Loaded[]> {
-  const loads: Loaded[] = [];
-  for (let round = 0; round < rounds; round++)
-    loads.push(loaded(await clients.order({ kind: 'load', url, run: `${name}-${round}`, ...LOAD })));
-  return loads;
+async function load(clients: Clients, url: string): Promise<Loaded> {
+  await untilQuiet();
+  return loaded(await clients.order({ kind: 'load', url, run: 'misfortune', ...LOAD }));
 }
 
 function told(
   what: string,
   must: string | undefined,
-  loads: readonly Loaded[],
+  loads: Turns<Loaded>,
   metrics: readonly Metrics[],
 ): readonly Result[] {
-  const memory = spread(metrics.map(({ residentBytes }) => residentBytes / 2 ** 20));
+  const memory = metrics.map(({ residentBytes }) => residentBytes / 2 ** 20);
   return [
-    { kind: 'rates', what, ours: sideOf(loads), ...(must === undefined ? {} : { must }) },
-    { kind: 'figure', what: `memory afterwards: ${what}`, unit: 'MB', times: metrics.length, ours: memory },
+    { kind: 'rates', what, beside: 'quiet', ...compared(loads), ...(must === undefined ? {} : { must }) },
+    figureOf(`memory afterwards: ${what}`, 'MB', memory),
   ];
 }

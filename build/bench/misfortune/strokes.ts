@@ -27,7 +27,8 @@ const DISK_MIB = 64;
 const [AWAKE_MS, ASLEEP_MS] = [5, 45];
 
 export const STROKES: readonly Stroke[] = [
-  { what: 'quiet', strike: () => Promise.resolve(nothing) },
+  // How far two shops differ by chance.
+  { what: 'nothing goes wrong', strike: () => Promise.resolve(nothing) },
   {
     what: `each fsync of one follower takes ${SYNC_MS} ms`,
     must: AS_QUIET,

@@ -19,11 +19,11 @@ const COLOURS = ['Black', 'White', 'Red', 'Blue', 'Grey', 'Orange', 'Green', 'Na
 /** Every fourth printer is free, with a wider nozzle; the others print. */
 const isFree = (printer: number) => printer % 4 === 0;
 
-/** All of it, in the order in which it was done. */
-export function* history(): Generator<CommandInput> {
+/** All of it, in the order in which it was done. @param finishedJobs how many it has */
+export function* history(finishedJobs: number): Generator<CommandInput> {
   yield* printers();
   yield* spools();
-  yield* finished();
+  yield* finished(finishedJobs);
   yield* running();
   yield* queued();
 }
@@ -47,8 +47,8 @@ function* spools(): Generator<CommandInput> {
   }
 }
 
-function* finished(): Generator<CommandInput> {
-  for (let n = 0; n < FINISHED; n++) {
+function* finished(jobs: number): Generator<CommandInput> {
+  for (let n = 0; n < jobs; n++) {
     const [id, file] = [`J${n}`, `order-${n}/bracket-v3.gcode`];
     const place = { printer: `P${n % PRINTERS}`, spool: `S${n % SPOOLS}` };
     yield { type: 'job.create', id, ...place, file, weightMg: 40_000 + n };

@@ -19,7 +19,7 @@ export function foundingOf({ v, clusterId, shop, members, authority }: ClusterFi
 }
 
 /** @throws Error where a rule refuses what the history says was done */
-export async function buildMachine(founding: Founding): Promise<Machine> {
+export async function buildMachine(founding: Founding, finishedJobs: number): Promise<Machine> {
   const machine = new Machine();
   const configuration = configurationOf(founding);
   const first = { kind: 'configuration', configuration, data: JSON.stringify(founding) } as const;
@@ -32,7 +32,7 @@ export async function buildMachine(founding: Founding): Promise<Machine> {
   };
   put({ type: 'open', node: founding.members[0]?.id ?? '', session: SESSION });
   let seq = 0;
-  for (const command of history()) {
+  for (const command of history(finishedJobs)) {
     seq += 1;
     const { answer } = put({ type: 'run', session: SESSION, seq, low: seq, operator: 'Ada', command });
     const outcome = answer?.outcome;
