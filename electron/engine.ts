@@ -10,8 +10,8 @@ import { runCached } from './code-cache.ts';
 import { shrinkAfterWork } from './shrinking.ts';
 import type { Workstation } from './workstation-interface.ts';
 
-/** All of it is collected when 60 % have come on top of what was left the last time; V8 alone lets it double, or more. */
-setFlagsFromString('--heap-growing-percent=60');
+/** All of it is collected when 40 % have come on top of what was left the last time; V8 alone lets it double, or more. */
+setFlagsFromString('--heap-growing-percent=40');
 /** Modules that are being loaded make much that stays: not a reason for more room for what does not. */
 setFlagsFromString('--semi-space-growth-factor=1');
 
