@@ -22,10 +22,11 @@ export async function memory(shop: ShopProcesses, when: string, must?: string): 
   return figureOf(`memory ${when}: resident`, 'MB', resident, must);
 }
 
-/** Has 64 clients write so often. */
+/** Has 64 clients write so often. Rejects unless all of it was done. */
 export async function write(shop: ShopProcesses, clients: Clients, writes: number): Promise<void> {
   const url = shop.url(await shop.untilLed());
-  await clients.order({ kind: 'load', url, run: 'cost', ...LOAD, atMost: writes });
+  const { latencies } = await clients.order({ kind: 'load', url, run: 'cost', ...LOAD, atMost: writes });
+  if (latencies.length < writes) throw new Error(`Only ${latencies.length} of ${writes} writes were done.`);
 }
 
 /** Writes so often. Gives the processor time of all workstations together in µs a write, with what that left them to do. */

@@ -70,11 +70,12 @@ async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly 
   await shop.kill(follower);
   await write(shop, clients, 2 * STRETCH);
   await untilQuiet();
+  await loopDelayOf(shop.url(leader));
   await shop.start(follower);
-  const look = () => Promise.all([loopDelayOf(shop.url(follower)), loopDelayOf(shop.url(leader))]);
-  await look();
+  // It keeps count from the first look on.
+  await loopDelayOf(shop.url(follower));
   await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
-  const [own, leaders] = await look();
+  const [own, leaders] = await Promise.all([loopDelayOf(shop.url(follower)), loopDelayOf(shop.url(leader))]);
   return [...told('of one that catches up', [own]), ...told('of its leader meanwhile', [leaders])];
 }
 

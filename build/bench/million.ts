@@ -4,11 +4,14 @@ import type { Clients } from './client/clients.ts';
 import { costOf, flatness, memory, STRETCH, write } from './cost.ts';
 import { inTurns } from './in-turns.ts';
 import type { Part } from './part.ts';
+import { untilQuiet } from './quiet.ts';
 import { withClients } from './with-clients.ts';
 
 const [FEW, MANY] = [1_000, 1_000_000] as const;
 /** By then V8 has compiled what a change and a snapshot take. */
 const COMPILED = 2 * STRETCH;
+/** Enough for a snapshot once it is at rest, and for a heap that has shrunk to grow again. */
+const WAKING = 5_000;
 
 type Use<T> = (shop: ShopProcesses, clients: Clients) => Promise<T>;
 
@@ -20,7 +23,11 @@ export const million: Part = {
       const beside = (entries: number, cost: Use<number>) =>
         inTurns(
           rounds,
-          () => cost(old, clients),
+          async () => {
+            await write(old, clients, WAKING);
+            await untilQuiet();
+            return cost(old, clients);
+          },
           () => withEntries(entries, cost),
         );
       return [
@@ -33,7 +40,7 @@ export const million: Part = {
         ...flatness(
           `just started, ${MANY} entries`,
           `just started, ${FEW} entries`,
-          await beside(FEW, justStarted),
+          await beside(1, justStarted),
         ),
       ];
     }),
@@ -52,6 +59,6 @@ const atWork: Use<number> = (shop, clients) => costOf(shop, clients, STRETCH);
 const justStarted: Use<number> = async (shop, clients) => {
   await shop.killAll();
   await shop.startAll();
-  await shop.untilLed();
+  await write(shop, clients, FEW);
   return costOf(shop, clients, FEW);
 };

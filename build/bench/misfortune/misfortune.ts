@@ -33,7 +33,7 @@ export const misfortune: Part = {
   },
 };
 
-function struck({ what, must, strike }: Stroke, rounds: number): Promise<readonly Result[]> {
+function struck({ what, must, ms, strike }: Stroke, rounds: number): Promise<readonly Result[]> {
   const slow = new Set<number>();
   const env = (number: number): Readonly<Record<string, string>> =>
     slow.has(number) ? { NODE_OPTIONS: `--import ${SLOW_SYNC}`, PRINTRAFT_SYNC_MS: `${SYNC_MS}` } : {};
@@ -48,14 +48,17 @@ function struck({ what, must, strike }: Stroke, rounds: number): Promise<readonl
         shop.numbers.filter((number) => number !== leader),
         slow,
       );
-      // Afterwards: who was started again for it has compiled nothing yet, and who is slow is far behind by then.
-      await warmUp(clients, await atLeader(shop));
+      const url = await atLeader(shop);
+      // Afterwards: who was started again for it has compiled nothing yet.
+      await warmUp(clients, url);
       const loads = await inTurns(
         rounds,
-        async () => load(clients, await atLeader(shop)),
-        async () => load(itsClients, await atLeader(quiet)),
+        () => load(clients, url, ms),
+        async () => load(itsClients, await atLeader(quiet), ms),
       );
       end();
+      if (url !== (await atLeader(shop)))
+        return [{ kind: 'left out', what, why: 'another came to lead meanwhile' }];
       const alive = shop.numbers.filter((number) => shop.isRunning(number));
       return told(what, must, loads, await Promise.all(alive.map((number) => metricsOf(shop.url(number)))));
     }),
@@ -86,9 +89,9 @@ function losing(rounds: number): Promise<readonly Result[]> {
   });
 }
 
-async function load(clients: Clients, url: string): Promise<Loaded> {
+async function load(clients: Clients, url: string, ms: number = LOAD.ms): Promise<Loaded> {
   await untilQuiet();
-  return loaded(await clients.order({ kind: 'load', url, run: 'misfortune', ...LOAD }));
+  return loaded(await clients.order({ kind: 'load', url, run: 'misfortune', ...LOAD, ms }));
 }
 
 function told(

@@ -12,6 +12,8 @@ export type Stroke = Readonly<{
   what: string;
   /** What writing must come to, in words. */
   must?: string;
+  /** How long each load takes where a short one would be over before anything has piled up. */
+  ms?: number;
   /** Needs a file system of its own. */
   mounts?: boolean;
   /** Resolves with how to end it. @param followers all but who leads */
@@ -51,6 +53,7 @@ export const STROKES: readonly Stroke[] = [
   },
   {
     what: 'one follower has a tenth of its processor',
+    ms: 12_000,
     must: AS_QUIET,
     strike: (shop, [one = 1]) => Promise.resolve(starve(shop, one, AWAKE_MS, ASLEEP_MS)),
   },

@@ -5,7 +5,7 @@ import type { ClusterFile } from '../../../electron/cluster-file.ts';
 import { encodeEnvelope, type Founding, type Proposal } from '../../../electron/replica/envelope.ts';
 import { Machine } from '../../../electron/replica/machine.ts';
 import { configurationOf } from '../../../electron/restore.ts';
-import { history } from './history.ts';
+import { FINISHED, history } from './history.ts';
 
 /** The term in which all of it was written. */
 export const TERM = 1;
@@ -19,7 +19,7 @@ export function foundingOf({ v, clusterId, shop, members, authority }: ClusterFi
 }
 
 /** @throws Error where a rule refuses what the history says was done */
-export async function buildMachine(founding: Founding, finishedJobs: number): Promise<Machine> {
+export async function buildMachine(founding: Founding, finishedJobs = FINISHED): Promise<Machine> {
   const machine = new Machine();
   const configuration = configurationOf(founding);
   const first = { kind: 'configuration', configuration, data: JSON.stringify(founding) } as const;
