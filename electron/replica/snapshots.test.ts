@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import { Machine } from './machine.ts';
@@ -184,9 +184,9 @@ describe('a snapshot', () => {
     await expect.poll(() => taken).toHaveLength(1);
     await turn();
     const size = (storage.snapshot?.records ?? []).join('').length;
+    const freeze = vi.spyOn(machine, 'freeze');
     write(size - 1);
-    await turn();
-    expect(taken).toHaveLength(1);
+    expect(freeze).not.toHaveBeenCalled();
     write(1);
     await expect.poll(() => taken).toHaveLength(2);
     await snapshots.stop();

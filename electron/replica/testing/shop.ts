@@ -22,7 +22,8 @@ const TURNS = 6;
 
 /** A shop whose nodes are started, on time that only the test moves; it closes when the test ends. */
 export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c']): Promise<Shop> {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  // With `performance`, by which slices end: how many turns some work takes must not depend on the machine.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
   const shop = new Shop(ids, { ...defaultTiming, ...timing });
   onTestFinished(async () => {
     for (const id of ids) await shop.node(id).replica?.stop();
