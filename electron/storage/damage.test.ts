@@ -296,7 +296,7 @@ describe('files of a newer program', () => {
     [
       'a log line',
       async (directory) => {
-        const fields = unseal(toLine(4, hard(1, 'a'), 4, 0, '[]'));
+        const fields = unseal(toLine(4, hard(1, 'a'), 4, 0, '[]').toString());
         const [file] = await segments(directory);
         const line = JSON.stringify(seal({ ...fields, v: 2, extra: 'unknown' }));
         await writeFile(file!, `${line}\n`, { flag: 'a' });

@@ -1,9 +1,12 @@
 /** What earlier versions wrote is read, and what is written is read back. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Entry, Payload } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
-import { readLine, snapshotMeta, toLine } from './document.ts';
+import { escapeLineEnds, readLine, snapshotMeta, toLine, toLines } from './document.ts';
 
-const line = (entries: unknown) => toLine(1, hardState, 1, 1, JSON.stringify([entries]));
+const line = (entries: unknown) =>
+  toLine(1, hardState, 1, 1, JSON.stringify(JSON.stringify([entries])).slice(1, -1)).toString();
 const hardState = { term: 3, vote: 'b', commit: 1 };
 const configuration = { voters: ['a', 'b'], outgoing: ['a'], learners: ['c'] };
 const entry = { index: 1, term: 3, payload: { kind: 'configuration', configuration, data: 'x' } };
@@ -25,14 +28,56 @@ describe('a configuration', () => {
 
 describe('that others vote', () => {
   it.each([hardState, { ...hardState, othersVote: true as const }])('is kept: %o', (written) => {
-    const text = toLine(1, written, 1, 0, '[]');
+    const text = toLine(1, written, 1, 0, '[]').toString();
     expect(readLine(text)).toMatchObject({ hardState: written });
     expect((readLine(text) as { hardState: object }).hardState).toEqual(written);
   });
 
   it('is true or absent: anything else is damage', () => {
-    const fields = unseal(toLine(1, hardState, 1, 0, '[]'));
+    const fields = unseal(toLine(1, hardState, 1, 0, '[]').toString());
     expect(readLine(JSON.stringify(seal({ ...fields })))).not.toBe('damaged');
     expect(readLine(JSON.stringify(seal({ ...fields, others: false })))).toBe('damaged');
+  });
+});
+
+describe('the lines of an append', () => {
+  const plain = fc.constantFrom('"', '\\', 'a', ' ', '~', '/');
+  const strange = fc.constantFrom('\n', '\u001f', '\u007f', '\u0085', '\u2028', '\ud800', 'é', '🖨');
+  const text = fc.oneof(fc.string({ unit: plain }), fc.string({ unit: fc.oneof(plain, strange) }));
+  const payload = fc.oneof(
+    text.map((data): Payload => ({ kind: 'command', data })),
+    fc.constantFrom<Payload>({ kind: 'noop' }, { kind: 'configuration', configuration, data: '"x"' }),
+  );
+  const numbered = (payloads: readonly Payload[]) =>
+    payloads.map((payload, n): Entry => ({ index: 7 + n, term: 3, payload }));
+
+  it('are the JSON of a sealed document, with the JSON of its entries as a string', () => {
+    fc.assert(
+      fc.property(fc.array(payload), text, (payloads, vote) => {
+        const entries = numbered(payloads);
+        const document = seal({
+          ...{ _id: '0000000000000005', firstIndex: 7, n: entries.length, term: 3, vote, commit: 1 },
+          ...{ es: JSON.stringify(entries), v: 1, reset: true },
+        });
+        const lines = [...toLines({ hardState: { ...hardState, vote }, firstIndex: 7, entries }, 5, true)];
+        expect(lines).toEqual([Buffer.from(`${escapeLineEnds(JSON.stringify(document))}\n`)]);
+      }),
+    );
+  });
+
+  it('hold every entry once and in order, however long they are and however much is escaped', () => {
+    const long = fc
+      .tuple(fc.oneof(plain, strange), fc.nat(140_000))
+      .map(([unit, times]): Payload => ({ kind: 'command', data: unit.repeat(times) }));
+    fc.assert(
+      fc.property(fc.array(fc.oneof(long, payload)), (payloads) => {
+        const entries = numbered(payloads);
+        const lines = [...toLines({ hardState, firstIndex: 7, entries }, 5, true)];
+        const read = lines.map((one) => readLine(one.toString()));
+        expect(read).toMatchObject(lines.map((_, n) => ({ number: 5 + n, reset: n === 0 })));
+        expect(read.flatMap((write) => (typeof write === 'string' ? [] : write.entries))).toEqual(entries);
+      }),
+      { numRuns: 30 },
+    );
   });
 });

@@ -3,16 +3,18 @@
  * docs/architecture.md, "The log on disk". Entries lie in a string because NeDB refuses `.` and a
  * leading `$` in field names, and users choose names.
  */
+import { isAscii } from 'node:buffer';
 import { z } from 'zod';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
-import { sealedJson, unseal } from './checksum.ts';
+import { sealedLine, unseal } from './checksum.ts';
+import { EntriesText } from './entries-text.ts';
 import type { Held } from './replay.ts';
 import type { Append } from './types.ts';
 
 const LOG_FORMAT = 1;
 
-/** Entries per document, as characters of JSON: Node writes longer strings in several calls. */
-const MAX_CHARACTERS = 480 * 1024;
+/** Of the entries in one document: Node writes what is longer in several calls. */
+const MAX_BYTES = 480 * 1024;
 
 const index = z.int().min(0);
 const node = z.string().min(1);
@@ -78,57 +80,48 @@ const LINE_ENDS = /[\u0085\u2028\u2029]/g;
 export const escapeLineEnds = (json: string): string =>
   json.replace(LINE_ENDS, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** One document as it stands in a segment file, with the end of its line. `entries` is the JSON of the entries, `n` of them. */
+type Marks = Readonly<{ reset?: boolean; previous?: number }>;
+
+/**
+ * One document as it stands in a segment file, with the end of its line.
+ * @param entries their JSON as it stands within the quotation marks of `es`, `n` of them
+ */
 export function toLine(
   number: number,
-  hardState: HardState,
+  { term, vote, commit, othersVote }: HardState,
   firstIndex: Index,
   n: number,
-  entries: string,
-  marks: Readonly<{ reset?: boolean; previous?: number }> = {},
-): string {
-  const document: Document = {
-    _id: padded(number),
-    firstIndex,
-    n,
-    term: hardState.term,
-    vote: hardState.vote,
-    commit: hardState.commit,
-    ...(hardState.othersVote === true ? { others: true as const } : {}),
-    es: entries,
-    v: LOG_FORMAT,
-    ...(marks.reset === true ? { reset: true as const } : {}),
-    ...(marks.previous === undefined ? {} : { prev: marks.previous }),
-  };
-  return `${escapeLineEnds(sealedJson(document))}\n`;
+  entries: Uint8Array | string,
+  { reset, previous }: Marks = {},
+): Buffer {
+  const others = othersVote === true ? '"others":true,' : '';
+  const state = `"term":${term},"vote":${JSON.stringify(vote)},"commit":${commit},${others}`;
+  const marks =
+    (reset === true ? ',"reset":true' : '') + (previous === undefined ? '' : `,"prev":${previous}`);
+  const line = sealedLine(
+    `{"_id":"${padded(number)}","firstIndex":${firstIndex},"n":${n},${state}"es":"`,
+    typeof entries === 'string' ? Buffer.from(entries) : entries,
+    `","v":${LOG_FORMAT}${marks}}`,
+  );
+  return isAscii(line) ? line : Buffer.from(escapeLineEnds(line.toString()));
 }
+
+const entriesText = new EntriesText();
 
 /**
  * Lays one append into lines of documents that are numbered from `number` on. Each one extends the one
  * before it, so whatever prefix of them a crash leaves is a legal log.
  */
-export function* toLines(append: Append, number: number, reset: boolean): Generator<string> {
-  let parts: string[] = [];
-  let characters = 0;
-  let first = append.firstIndex;
+export function* toLines(append: Append, number: number, reset: boolean): Generator<Buffer> {
+  const { hardState, firstIndex, entries } = append;
+  let done = 0;
   let next = number;
-  const take = (): string => {
-    const line = toLine(next, append.hardState, first, parts.length, `[${parts.join(',')}]`, {
-      reset: reset && next === number,
-    });
+  do {
+    const { count, bytes } = entriesText.of(entries.slice(done), MAX_BYTES);
+    yield toLine(next, hardState, firstIndex + done, count, bytes, { reset: reset && next === number });
     next += 1;
-    first += parts.length;
-    parts = [];
-    characters = 0;
-    return line;
-  };
-  for (const item of append.entries) {
-    const json = JSON.stringify(item);
-    if (parts.length > 0 && characters + json.length > MAX_CHARACTERS) yield take();
-    parts.push(json);
-    characters += json.length + 1;
-  }
-  if (parts.length > 0 || append.entries.length === 0) yield take();
+    done += count;
+  } while (done < entries.length);
 }
 
 /**

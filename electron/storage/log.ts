@@ -103,11 +103,11 @@ export class Log {
   }
 
   /** The same lines, one document each, which counts once it is written. */
-  *#counted(segment: SegmentInfo, lines: Iterable<string>): Generator<string> {
+  *#counted(segment: SegmentInfo, lines: Iterable<Buffer>): Generator<Buffer> {
     for (const line of lines) {
       yield line;
       segment.documents += 1;
-      segment.bytes += Buffer.byteLength(line);
+      segment.bytes += line.length;
       this.#lastWrite += 1;
     }
   }

@@ -15,7 +15,7 @@ const lines = [1, 2, 3].flatMap((n) => [
   ...toLines({ hardState: hard(n, TYPED), firstIndex: n, entries: entries(n, n + 4, n, TYPED) }, n, n === 1),
 ]);
 
-const documents = lines.map((line) => JSON.parse(line) as object);
+const documents = lines.map((line) => JSON.parse(line.toString()) as object);
 
 const datastore = (filename: string) =>
   Datastore.create({ filename, afterSerialization: escapeLineEnds, beforeDeserialization: (line) => line });

@@ -53,7 +53,7 @@ export class Segment {
    * Adds lines, each with its end. Resolves when all of them are on disk. There is one but for who catches up: hundreds of
    * kilobytes each, which may well be synced one by one.
    */
-  async append(lines: Iterable<string>): Promise<void> {
+  async append(lines: Iterable<Uint8Array>): Promise<void> {
     for (const line of lines) await this.#handle.writeFile(line);
     if (!WRITES_SYNC) await this.#handle.datasync();
   }
