@@ -1,12 +1,16 @@
-/** Bundles the entries that run under plain Node into dist/node. */
+/**
+ * Bundles the entries that run a workstation under plain Node into dist/node. Apart from the others (`vite.tools.ts`): with
+ * them the workstation would be cut into three parts, and V8 inlines no call from one part to another.
+ */
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vite';
+import type { UserConfig } from 'vite';
 import { buildId } from './build-id.ts';
 import { ascii, commonJs, small, withoutUnused } from './for-node.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-export default defineConfig({
+/** @param input the source of each entry, by its name */
+export const forNode = (input: Record<string, string>, emptyOutDir: boolean): UserConfig => ({
   root,
   logLevel: 'warn',
   plugins: [withoutUnused(), ascii(), commonJs()],
@@ -16,18 +20,13 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'dist/node',
-    emptyOutDir: true,
+    emptyOutDir,
     target: 'node20',
     sourcemap: true,
     rolldownOptions: {
       // Or its own helpers go into the largest chunk, which is then run before `engine`.
       experimental: { chunkOptimization: false },
-      input: {
-        headless: 'electron/headless.ts',
-        start: 'electron/start.ts',
-        demo: 'electron/demo.ts',
-        printraft: 'electron/cli.ts',
-      },
+      input,
       // Beside each other, shared chunks too: they look for their neighbours from where they lie themselves.
       output: {
         ...small,
@@ -42,3 +41,7 @@ export default defineConfig({
     },
   },
 });
+
+export const WORKSTATION = { headless: 'electron/headless.ts', start: 'electron/start.ts' };
+
+export default forNode(WORKSTATION, true);

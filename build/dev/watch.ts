@@ -5,11 +5,14 @@ import { build, mergeConfig } from 'vite';
 import type { InlineConfig, UserConfig } from 'vite';
 import { buildId } from '../build-id.ts';
 import main from '../vite.main.ts';
-import node from '../vite.node.ts';
+import { forNode, WORKSTATION } from '../vite.node.ts';
 import preload from '../vite.preload.ts';
 import renderer from '../vite.renderer.ts';
+import { TOOLS } from '../vite.tools.ts';
 import type { BuildEvent, Part } from './progress.ts';
 
+/** In one go: here a quick build counts for more than a quick workstation. */
+const node = forNode({ ...WORKSTATION, ...TOOLS }, false);
 const CONFIGURATIONS: Readonly<Record<Part, UserConfig>> = { node, main, preload, renderer };
 
 /**
