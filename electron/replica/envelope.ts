@@ -33,6 +33,9 @@ export function isRosterCommand(command: Readonly<{ type: string }>): command is
   return command.type.startsWith('roster.');
 }
 
+/** As it travels and is kept. */
+export const short = (command: LogInput): LogInput => (isRosterCommand(command) ? command : lean(command));
+
 /** A command under its session and sequence number; `low` is the lowest number still unanswered. */
 const run = {
   type: z.literal('run'),
@@ -82,10 +85,9 @@ export function encodeEnvelope(
   version: number,
 ): string {
   if (body.type === 'raise') return JSON.stringify({ v: body.to, at, age, body });
-  if (body.type === 'open' || isRosterCommand(body.command))
-    return JSON.stringify({ v: version, at, age, body });
+  if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
   // Whoever knows the first rules alone passes over what else it says, and so does everybody while those are in force.
-  return JSON.stringify({ v: version, at, age, body: { ...body, command: lean(body.command) } });
+  return JSON.stringify({ v: version, at, age, body: { ...body, command: short(body.command) } });
 }
 
 /**

@@ -225,7 +225,8 @@ export class Machine {
     const outcome = this.#sessions.once(body.session, body.seq, body.low, this.#age, () =>
       this.#once(body, said ?? body.command, run, workedOut?.hash),
     );
-    return { index, ...done, answer: { session: body.session, seq: body.seq, outcome } };
+    const { changes, filings } = done;
+    return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
   /** @param said the command as it counts for its key @param hash of it, where that is known already */

@@ -2,7 +2,7 @@
  * What this node's users wait for, writes and reads, and the way of it to the leader: nothing is sent
  * unless one is in reach that can get a majority, so what waits in vain is known not to be applied.
  */
-import type { AnswerTo, LogInput } from './envelope.ts';
+import { type AnswerTo, type LogInput, short } from './envelope.ts';
 import type { Links } from '../links/types.ts';
 import type { Index, NodeId } from '../raft/types.ts';
 import { OwnSession } from './own-session.ts';
@@ -151,7 +151,7 @@ export class Outbox {
     const { id, links, proposals } = this.#options;
     const session = this.#session.id;
     for (const writes of inMessages(this.#submissions.due(now))) {
-      if (leader !== id) links.send(leader, { type: 'forward', session, writes });
+      if (leader !== id) links.send(leader, { type: 'forward', session, writes: writes.map(shortened) });
       else
         proposals.add(
           writes.map((write) => runOf(session, write)),
@@ -160,6 +160,8 @@ export class Outbox {
     }
   }
 }
+
+const shortened = (write: Forwarded): Forwarded => ({ ...write, command: short(write.command) });
 
 /** So many at once as surely fit into one message; a batch, which may fill one, goes by itself. */
 function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {

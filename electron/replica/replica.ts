@@ -16,7 +16,6 @@
  */
 import type { Answer } from '../../shared/domain/answers.ts';
 import { lowered } from '../../shared/domain/commands-v2.ts';
-import { lean } from '../../shared/domain/lean.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import { rulesToUndo } from '../../shared/domain/undo.ts';
 import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
@@ -153,12 +152,9 @@ export class Replica {
   /** Rejects with NotApplied, OutcomeUnknown or KeyUsedOtherwise. */
   submit<C extends LogInput>(command: C, by: By = {}): Promise<AnswerTo<C>> {
     if (this.#halted) return Promise.reject(stopping());
-    const input: LogInput = command;
     // Not even asked for: workstations that do not know it would pass it over, and nobody would be answered.
-    if (this.#isTooNew(input)) return Promise.resolve(TOO_NEW as AnswerTo<C>);
-    // Short, as it travels and is kept.
-    const short: LogInput = isRosterCommand(input) ? input : lean(input);
-    return this.#parts.outbox.submit(short, by) as Promise<AnswerTo<C>>;
+    if (this.#isTooNew(command)) return Promise.resolve(TOO_NEW as AnswerTo<C>);
+    return this.#parts.outbox.submit(command, by);
   }
 
   /** Whether the shop's rules do not know it yet. */

@@ -47,10 +47,12 @@ export function leftAs({ table, before, after }: ActivityChange): readonly (read
 
 /** What differs between two states of a record; nothing where nothing that is told does. */
 export function difference(table: Told, id: Id, before: object, after: object): readonly ActivityChange[] {
-  const [was, is]: [Record<string, unknown>, Record<string, unknown>] = [{}, {}];
+  const was: Record<string, unknown> = {};
+  const is: Record<string, unknown> = {};
   let differs = false;
-  for (const name of Object.keys(after)) {
-    const [earlier, now] = [field(before, name), field(after, name)];
+  for (const name in after) {
+    const earlier = field(before, name);
+    const now = (after as Fields)[name];
     if (earlier === now || DERIVED[table].has(name) || same(earlier, now)) continue;
     was[name] = earlier;
     is[name] = now;

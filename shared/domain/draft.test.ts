@@ -21,3 +21,23 @@ it('counts the jobs that its own changes leave open', () => {
   draft.remove('jobs', 'NEXT');
   expect(open()).toEqual(['NEW', 'OVER']);
 });
+
+it('looks at each thing that it filed once, however often it is asked for them', () => {
+  const draft = new Draft(new Play());
+  const rest = { at: 1, operator: '', workstation: '', action: '', note: '', undoes: null, changes: [] };
+  let looks = 0;
+  for (let n = 1; n <= 100; n++) {
+    const entity = {
+      ...rest,
+      get id() {
+        looks += 1;
+        return String(n);
+      },
+    };
+    draft.file({ archive: 'activity', entity });
+    expect(draft.filed('activity', String(n)) === entity).toBe(true);
+    expect(draft.filed('activity', '1')).toBeDefined();
+    expect(draft.filed('jobs', '1')).toBeUndefined();
+  }
+  expect(looks).toBe(100);
+});

@@ -19,20 +19,21 @@ export type Touched = {
   [T in TableName]: Readonly<{ table: T; id: Id; before: Entities[T] | undefined }>;
 }[TableName];
 
-/** Made when something is put there: most commands touch one table of seven, and every node makes a draft for each. */
-type Changes = { [T in TableName]?: Map<Id, Entities[T] | null> };
-type Filed = { [A in ArchiveName]?: Map<Id, Archived[A]> };
+/** What was put into one table. */
+type Put = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
 
 const NONE: readonly never[] = [];
 
 export class Draft {
   readonly #state: State;
-  readonly #changes: Changes = {};
+  /** In the order of `TABLES`. Most commands touch one table of seven, and every node makes a draft for each. */
+  #put: readonly Put[] = NONE;
   readonly #filings: Filing[] = [];
-  readonly #filed: Filed = {};
+  /** The first so many of them by archive and id; made for who asks, and most commands do not. */
+  #filed: { count: number; readonly byId: Map<string, Filing['entity']> } | null = null;
   readonly #counts = { jobs: 0, prints: 0, activity: 0 };
-  /** What each record was before the command under way touched it: a batch has several commands. */
-  readonly #touched = new Map<string, Touched>();
+  /** What a record was before the command under way touched it, each time that it did: a batch has several commands. */
+  #touched: Touched[] = [];
 
   /** The filaments that it puts. */
   #products: Products | null = null;
@@ -53,17 +54,25 @@ export class Draft {
 
   /** The next command of a batch begins. */
   mark(): void {
-    if (this.#touched.size > 0) this.#touched.clear();
+    if (this.#touched.length > 0) this.#touched = [];
   }
 
   /** What the command under way changed, in the order in which it first did. */
-  touched(): IterableIterator<Touched> {
-    return this.#touched.values();
+  touched(): readonly Touched[] {
+    if (this.#touched.length < 2) return this.#touched;
+    const first = new Map<string, Touched>();
+    for (const one of this.#touched) {
+      const key = `${one.table}/${one.id}`;
+      if (!first.has(key)) first.set(key, one);
+    }
+    return [...first.values()];
   }
 
   get<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
     const changed = this.#of(table)?.get(id);
-    return changed === undefined ? this.original(table, id) : (changed ?? undefined);
+    return changed === undefined
+      ? this.original(table, id)
+      : ((changed.entity as Entities[T] | null) ?? undefined);
   }
 
   /** As it was before all commands. */
@@ -73,8 +82,13 @@ export class Draft {
 
   /** What there is of this id in an archive. */
   filed<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
-    const filed: ReadonlyMap<Id, Archived[A]> | undefined = this.#filed[archive];
-    return filed?.get(id) ?? this.#state.archive[archive].get(id);
+    const filed = (this.#filed ??= { count: 0, byId: new Map() });
+    for (const filing of this.#filings.slice(filed.count))
+      filed.byId.set(`${filing.archive}/${filing.entity.id}`, filing.entity);
+    filed.count = this.#filings.length;
+    return (
+      (filed.byId.get(`${archive}/${id}`) as Archived[A] | undefined) ?? this.#state.archive[archive].get(id)
+    );
   }
 
   /** How many records an archive will have. */
@@ -118,7 +132,7 @@ export class Draft {
       if (job !== undefined) yield job;
     }
     // One that was over may be open again.
-    for (const job of changed?.values() ?? NONE) if (job?.completedAt === null) yield job;
+    for (const job of this.jobs()) if (job.completedAt === null) yield job;
   }
 
   *printsOf(job: Id): Generator<Entities['prints']> {
@@ -152,19 +166,24 @@ export class Draft {
   }
 
   *#added<T extends TableName>(table: T): Generator<Entities[T]> {
-    for (const [id, entity] of this.#of(table) ?? NONE)
-      if (entity !== null && !this.#state[table].has(id)) yield entity;
+    for (const { id, entity } of this.#of(table)?.values() ?? NONE)
+      if (entity !== null && !this.#state[table].has(id)) yield entity as Entities[T];
   }
 
   /** What was put into a table, if anything was. */
-  #of<T extends TableName>(table: T): ReadonlyMap<Id, Entities[T] | null> | undefined {
-    // The table names its own entities; the compiler cannot see that for a table that it does not know.
-    return this.#changes[table];
+  #of(table: TableName): Map<Id, Change> | undefined {
+    for (const put of this.#put) if (put.table === table) return put.changes;
+    return undefined;
   }
 
-  #set({ table, id, entity }: Change): void {
-    const changes = (this.#changes[table] ??= new Map()) as Map<Id, typeof entity>;
-    changes.set(id, entity);
+  #set(change: Change): void {
+    (this.#of(change.table) ?? this.#begin(change.table)).set(change.id, change);
+  }
+
+  #begin(table: TableName): Map<Id, Change> {
+    const put: Put = { table, changes: new Map() };
+    this.#put = this.#put.length === 0 ? [put] : [...this.#put, put].sort(inOrderOfTables);
+    return put.changes;
   }
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
@@ -191,8 +210,7 @@ export class Draft {
   }
 
   #touch<T extends TableName>(table: T, id: Id, before: Entities[T] | undefined): void {
-    const key = `${table}/${id}`;
-    if (!this.#touched.has(key)) this.#touched.set(key, { table, id, before } as Touched);
+    this.#touched.push({ table, id, before } as Touched);
   }
 
   /** Moves a record out of its table into the archive of that name. */
@@ -204,11 +222,8 @@ export class Draft {
   }
 
   file(filing: Filing): void {
-    const { archive, entity } = filing;
     this.#filings.push(filing);
-    this.#counts[archive] += 1;
-    const filed = (this.#filed[archive] ??= new Map()) as Map<Id, typeof entity>;
-    filed.set(entity.id, entity);
+    this.#counts[filing.archive] += 1;
   }
 
   /** Files a job of the archive again as it is now. */
@@ -228,19 +243,21 @@ export class Draft {
 
   changes(): Change[] {
     const changes: Change[] = [];
-    for (const table of TABLES)
-      for (const [id, entity] of this.#of(table) ?? NONE) changes.push({ table, id, entity } as Change);
+    for (const put of this.#put) for (const change of put.changes.values()) changes.push(change);
     return changes;
   }
   /** The jobs that were put so far, each as it is now. */
   jobs(): readonly Job[] {
-    const jobs = this.#changes.jobs;
-    return jobs === undefined ? NONE : [...jobs.values()].filter((job) => job !== null);
+    const changes = this.#of('jobs');
+    if (changes === undefined) return NONE;
+    return Array.from(changes.values(), ({ entity }) => entity as Job | null).filter((job) => job !== null);
   }
   filings(): readonly Filing[] {
     return this.#filings;
   }
 }
+
+const inOrderOfTables = (one: Put, other: Put) => TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
 function generated(table: Numbered, number: number): Id {
   return `${PREFIX[table]}-${String(number).padStart(4, '0')}`;

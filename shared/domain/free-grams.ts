@@ -13,7 +13,15 @@ export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 
 /** A spool that is short helps nobody, and harms none. */
 const gives = (spool: Spool | null | undefined) => (spool && !spool.retired ? Math.max(0, freeOn(spool)) : 0);
 
-type Kind = Pick<Filament, 'material' | 'colour'>;
+type Called = Pick<Filament, 'material' | 'colour'>;
+/** `keys`: the two sums that its spools count in, by `colourKey`. */
+type Kind = Called & Readonly<{ keys: readonly string[] }>;
+
+const kindOf = ({ material, colour }: Called): Kind => ({
+  material,
+  colour,
+  keys: [colourKey(material, null), colourKey(material, colour)],
+});
 
 /**
  * Sums over the spools in use. Kept up from changes; `base` is what they were before: a draft has its own sums on top
@@ -65,17 +73,17 @@ export class FreeGrams {
 
   #addTo(kind: Kind | null, mg: number): void {
     if (kind === null || mg === 0) return;
-    for (const key of [colourKey(kind.material, null), colourKey(kind.material, kind.colour)])
-      this.#colours.set(key, (this.#colours.get(key) ?? 0) + mg);
+    for (const key of kind.keys) this.#colours.set(key, (this.#colours.get(key) ?? 0) + mg);
   }
 
   /** A filament that is called otherwise takes what its spools give along. */
-  #takeFilament(id: Id, after: Kind | null): void {
+  #takeFilament(id: Id, after: Called | null): void {
     const before = this.#kindOf(id);
     if (before?.material === after?.material && before?.colour === after?.colour) return;
     const mg = this.#ofFilament(id);
     this.#addTo(before, -mg);
-    this.#addTo(after, mg);
-    this.#kinds.set(id, after && { material: after.material, colour: after.colour });
+    const kind = after && kindOf(after);
+    this.#addTo(kind, mg);
+    this.#kinds.set(id, kind);
   }
 }

@@ -5,15 +5,15 @@ import { product } from './commands/filament.ts';
 import { type CommandInput, Commands, type SingleInput } from './commands.ts';
 
 /** Every field of a command, in the order in which it is written, and what it is where nothing is said. */
-type Usual = readonly (readonly [field: string, usual: unknown])[];
+type Usual = readonly Readonly<{ name: string; meant: unknown }>[];
 
 const usualOf = ({ shape }: Readonly<{ shape: z.ZodRawShape }>): Usual =>
   Object.entries(shape)
-    .map(([name, schema]): Usual[number] => [
+    .map(([name, schema]) => ({
       name,
-      schema instanceof z.ZodDefault ? schema.def.defaultValue : undefined,
-    ])
-    .sort(([one], [other]) => (one < other ? -1 : 1));
+      meant: schema instanceof z.ZodDefault ? schema.def.defaultValue : undefined,
+    }))
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
 
 const USUAL = new Map(
   Object.entries(Commands).map(([type, { shape }]) => [
@@ -25,7 +25,7 @@ const OF_PRODUCT = usualOf(product);
 
 function without(value: object, usual: Usual): Record<string, unknown> {
   const left: Record<string, unknown> = {};
-  for (const [name, meant] of usual) {
+  for (const { name, meant } of usual) {
     const said = field(value, name);
     if (said !== undefined && !same(said, meant)) left[name] = said;
   }
