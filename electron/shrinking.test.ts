@@ -12,10 +12,21 @@ function shrinksAfter(seconds: number): boolean {
 it('memory counts for more than speed for a while after work, and never during it', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const worked = shrinkAfterWork();
+  const worked = shrinkAfterWork(() => 0);
   expect(shrinksAfter(19)).toBe(false);
   worked();
   expect([shrinksAfter(19), shrinksAfter(2)]).toEqual([false, true]);
   worked();
   expect([shrinksAfter(0), shrinksAfter(21), shrinksAfter(12)]).toEqual([false, true, false]);
+});
+
+it('reads are work, too: it waits for a span in which the event loop had little to do', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  vi.mocked(setFlagsFromString).mockClear();
+  let busy = 0.5;
+  shrinkAfterWork(() => busy);
+  expect([shrinksAfter(21), shrinksAfter(20)]).toEqual([false, false]);
+  busy = 0.01;
+  expect(shrinksAfter(20)).toBe(true);
 });
