@@ -1,4 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { printer, spool } from '../../../shared/domain/testing/play.ts';
+import { createSolo } from '../../testing/solo.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../workstation-interface.ts';
 import { type Frame, History, HISTORY } from './history.ts';
 import { job } from './testing/tables.ts';
@@ -166,4 +168,16 @@ it('tells whoever listens, until it is closed', () => {
   history.close();
   put(12, 13);
   expect([told, history.index]).toEqual([2, 12]);
+});
+
+it('tells who comes later the same as who followed, activities and all', async () => {
+  const solo = createSolo();
+  const [followed, later] = [new History(solo), new History(solo)];
+  const told: ChangeBatch[] = [];
+  solo.watch({ changes: (one) => told.push(one), reset: () => undefined });
+  followed.listen(() => followed.next(followed.index - 1));
+  for (const command of [printer('P1'), spool('S1')]) await solo.execute(command);
+  expect(told.map(({ filings }) => filings.length)).toEqual([1, 1]);
+  for (const history of [followed, later])
+    expect(told.map(({ from }) => dataOf(history.next(from)))).toEqual(told);
 });

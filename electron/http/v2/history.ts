@@ -2,12 +2,26 @@
  * The newest changes, kept so that somebody who was away for a moment goes on where it was. They are put into words when the
  * first one asks for them: on most workstations nobody ever does.
  */
+import type { Change, Filing } from '../../../shared/domain/model.ts';
+import { drain } from '../../../shared/domain/steps.ts';
+import type { Id } from '../../../shared/domain/text.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
 /** What is kept at most; the oldest goes first. `bytes`: of what was put into words. */
 export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
 export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
+
+/**
+ * What a batch did. An activity is known by its id alone once the batch has waited: its archive has it for good, and here it
+ * would be the largest part of what every change leaves in memory.
+ */
+type Done = Readonly<{ changes: readonly Change[]; filings: readonly (Filing | Id)[] }>;
+
+const byId = ({ changes, filings }: ChangeBatch): Done => ({
+  changes,
+  filings: filings.map((filing) => (filing.archive === 'activity' ? filing.entity.id : filing)),
+});
 
 /** One batch, and its event. */
 type Kept = {
@@ -16,7 +30,7 @@ type Kept = {
   /** One that changes nothing counts, too, or there could be any number of them. */
   readonly changes: number;
   /** Null once somebody has asked for it, or it is gone. */
-  batch: ChangeBatch | null;
+  batch: Done | null;
   /** Null until it is in words, and once it is gone. */
   bytes: Buffer | null;
   isGone: boolean;
@@ -28,13 +42,17 @@ const AT_ONCE = 200;
 
 const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
 
-/** The same as `JSON.stringify` gives, record by record. */
-function* inSteps({ from, to, changes, filings }: ChangeBatch): Generator<undefined, string> {
+/** The JSON of a `ChangeBatch`, record by record. */
+function* inSteps(
+  { from, to }: Kept,
+  { changes, filings }: Done,
+  filed: (activity: Id) => unknown,
+): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
   for (const [name, list] of Object.entries({ changes, filings })) {
     data += `,"${name}":[`;
     for (const [i, record] of list.entries()) {
-      data += (i === 0 ? '' : ',') + JSON.stringify(record);
+      data += (i === 0 ? '' : ',') + JSON.stringify(typeof record === 'string' ? filed(record) : record);
       yield;
     }
     data += ']';
@@ -126,14 +144,16 @@ export class History {
       this.#restart();
       return;
     }
-    const told = { from: this.#index, to: batch.to, changes: batch.changes, filings: batch.filings };
-    const changes = Math.max(1, told.changes.length + told.filings.length);
-    const frame: Kept = { from: told.from, to: told.to, changes, batch: told, bytes: null, isGone: false };
+    const { to } = batch;
+    const changes = Math.max(1, batch.changes.length + batch.filings.length);
+    const frame: Kept = { from: this.#index, to, changes, batch, bytes: null, isGone: false };
     this.#frames.push(frame);
     this.#changes += changes;
-    this.#index = told.to;
+    this.#index = to;
     this.#trim();
     this.#tell();
+    // Whoever follows has asked for it by now.
+    if (frame.batch !== null) frame.batch = byId(batch);
   }
 
   /** Puts it into words, unless that is done or under way. */
@@ -141,8 +161,12 @@ export class History {
     const { batch } = frame;
     if (batch === null) return;
     frame.batch = null;
-    if (frame.changes <= AT_ONCE) return this.#written(frame, JSON.stringify(batch));
-    void inSlices(inSteps(batch)).then((data) => {
+    const steps = inSteps(frame, batch, (id) => ({
+      archive: 'activity',
+      entity: this.#workstation.shop.archive.activity.get(id),
+    }));
+    if (frame.changes <= AT_ONCE) return this.#written(frame, drain(steps));
+    void inSlices(steps).then((data) => {
       this.#written(frame, data);
       this.#tell();
     });
