@@ -9,9 +9,10 @@ import { inflateRawSync } from 'node:zlib';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
 import type { Filed } from '../../shared/domain/tables.ts';
-import { packedText, unpacked } from '../../shared/domain/versions.ts';
+import { unpacked } from '../../shared/domain/versions.ts';
 import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
+import { jsonBytes } from './json-bytes.ts';
 import { isFull, Packing } from './packing.ts';
 import { Slabs } from './slabs.ts';
 
@@ -271,8 +272,10 @@ function firstLines(text: string, count: number): string {
 }
 
 function lineOf<A extends ArchiveName>(name: A, record: Archived[A]): string {
-  if (name === 'activity') return canonical(record);
-  return packedText(name, record as Archived['jobs' | 'prints']);
+  if (name === 'activity') return jsonBytes().value(record).text();
+  return jsonBytes()
+    .row(name, record as Archived['jobs' | 'prints'])
+    .text();
 }
 
 /** Longer than any segment: its last record may be the longest there is. */

@@ -4,6 +4,7 @@
  */
 import type { Item, Items } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
+import { jsonBytes } from './json-bytes.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';
 
 /** Keys kept at most; the oldest goes first. */
@@ -13,8 +14,10 @@ export const MAX_KEYS = 10_000;
 export type KeyRecord = Readonly<{ key: string; command: string; age: number; answer: LogAnswer }>;
 
 /** A key as the digest counts it. */
-export const keyItem = (record: KeyRecord) =>
-  JSON.stringify(['key', record.key, record.command, record.age, record.answer]);
+export const keyItem = (record: KeyRecord): string => written(record).text();
+
+const written = ({ key, command, age, answer }: KeyRecord) =>
+  jsonBytes().value(['key', key, command, age, answer], 'as made');
 
 class Kept implements Item {
   hash: string | null = null;
@@ -26,8 +29,8 @@ class Kept implements Item {
   constructor(record: KeyRecord) {
     this.record = record;
   }
-  text(): string {
-    return keyItem(this.record);
+  text(): Uint8Array {
+    return written(this.record).bytes();
   }
 }
 

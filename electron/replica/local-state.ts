@@ -10,7 +10,7 @@ import type { Storage } from '../storage/types.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Checkpoint } from './agreement.ts';
 import { ApplyQueue } from './apply-queue.ts';
-import { Machine } from './machine.ts';
+import { isLarge, Machine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
 import { loadSnapshot, Snapshotter } from './snapshots.ts';
@@ -32,6 +32,9 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
 
 type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
 
+/** For nearly all entries: generators that have nothing to do would cost each of them half a kilobyte. */
+const NO_STEPS = [].values();
+
 export class LocalState {
   readonly #storage: Storage;
   readonly #on: LocalStateEvents;
@@ -49,7 +52,7 @@ export class LocalState {
     this.#every = every;
     this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on);
     this.#queue = new ApplyQueue({
-      prepare: (entry) => this.#prepare(entry),
+      prepare: (entry) => (isLarge(entry) || this.#isCheckpoint(entry) ? this.#prepare(entry) : NO_STEPS),
       applyEntry: (entry) => this.#apply(entry),
       restore: (snapshot, goOn) => this.#restore(snapshot, goOn),
       afterSlice: () => this.#afterSlice(),

@@ -38,6 +38,7 @@ import {
   type Run,
 } from './envelope.ts';
 import { StateError } from './errors.ts';
+import { jsonBytes } from './json-bytes.ts';
 import { Keys } from './keys.ts';
 import { plainItem } from './plain-lines.ts';
 import { parseRecord, recordLines } from './records.ts';
@@ -58,6 +59,9 @@ export type Frozen = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>
 
 /** Characters of an entry that may be a batch of several commands, each of which may make a hundred spools. */
 const LARGE = 1_000;
+/** Whether there may be anything to `prepare` for it. */
+export const isLarge = ({ payload }: Entry): boolean =>
+  payload.kind === 'command' && payload.data.length >= LARGE;
 /** What a command does, and its hash, where it has a key. */
 type WorkedOut = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was read, and perhaps worked out, before it is applied. */
@@ -134,7 +138,7 @@ export class Machine {
    */
   *prepare(entry: Entry): Generator<undefined, void> {
     const { index, payload } = entry;
-    if (index !== this.#index + 1 || payload.kind !== 'command' || payload.data.length < LARGE) return;
+    if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
     const envelope = decodeEnvelope(payload.data, this.#version);
     this.#prepared = { entry, envelope };
     if (envelope?.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
@@ -377,5 +381,5 @@ export class Machine {
 
 /** SHA-256 of the canonical command, in hexadecimal. */
 export function commandHash(command: object): string {
-  return hash('sha256', canonical(command));
+  return hash('sha256', jsonBytes().value(command).bytes());
 }

@@ -1,8 +1,8 @@
 /** Takes rows into the digest and out of it. */
 import type { Change, Entities, TableName } from '../../shared/domain/model.ts';
 import { TABLES } from '../../shared/domain/model.ts';
-import { packedText } from '../../shared/domain/versions.ts';
 import type { Item, Items } from './digest.ts';
+import { jsonBytes } from './json-bytes.ts';
 
 class Row implements Item {
   hash: string | null = null;
@@ -14,8 +14,8 @@ class Row implements Item {
     this.table = table;
     this.entity = entity;
   }
-  text(): string {
-    return rowItem(this.table, this.entity);
+  text(): Uint8Array {
+    return written(this.table, this.entity).bytes();
   }
 }
 
@@ -46,5 +46,9 @@ export class RowDigest {
 
 /** A row as the digest counts it. */
 export function rowItem<T extends TableName>(table: T, entity: Entities[T]): string {
-  return `["${table}",${packedText(table, entity)}]`;
+  return written(table, entity).text();
+}
+
+function written<T extends TableName>(table: T, entity: Entities[T]) {
+  return jsonBytes().raw('[').value(table).raw(',').row(table, entity).raw(']');
 }

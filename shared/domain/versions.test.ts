@@ -15,7 +15,7 @@ import { Tables } from './tables.ts';
 import { commandLogs, oldCommandLogs } from './testing/commands.ts';
 import { metaOf } from './testing/meta.ts';
 import { job, Play, spool } from './testing/play.ts';
-import { FIRST_VERSION, packed, packedText, unpacked } from './versions.ts';
+import { FIRST_VERSION, packed, unpacked } from './versions.ts';
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 const rowsOf = (shop: Shop) =>
@@ -137,10 +137,8 @@ it('a row that is written without what says nothing is read back whole', () => {
       const play = new Play();
       for (const command of log) play.try(command);
       for (const table of TABLES)
-        for (const row of play[table].values()) {
+        for (const row of play[table].values())
           expect(unpacked(table, JSON.parse(JSON.stringify(packed(table, row))) as object)).toEqual(row);
-          expect(packedText(table, row)).toBe(canonical(packed(table, row)));
-        }
     }),
     { numRuns: 60 },
   );

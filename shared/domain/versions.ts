@@ -10,7 +10,6 @@
  * | 4 | no field: starts, ends and cleared plates can be taken back (`undo.ts`) |
  * | 5 | no field: a weighing while a print runs is booked on that print (`weighed.ts`), and who let in, named or removed workstations is on record |
  */
-import { canonical } from './canonical.ts';
 import type { Entities, Job, TableName } from './model.ts';
 import { SHAPES } from './shapes.ts';
 
@@ -106,10 +105,9 @@ const saysNothing = (value: unknown, usual: unknown) =>
  */
 export function packed<T extends TableName>(table: T, row: Entities[T], except?: ReadonlySet<string>): Row {
   const left: Record<string, unknown> = {};
-  for (const field of IN_ORDER[table]) {
-    const value = saidIn(row, field);
-    if (value !== undefined && except?.has(field.name) !== true) left[field.name] = value;
-  }
+  packedEach(table, row, (name, value) => {
+    if (except?.has(name) !== true) left[name] = value;
+  });
   return left;
 }
 
@@ -123,9 +121,6 @@ function saidIn(row: Row, { name, isLater, usual }: Field): unknown {
 
 type Field = Readonly<{
   name: string;
-  /** As it begins in canonical JSON: first of a row's fields, and behind another. */
-  first: string;
-  next: string;
   /** It may be missing where it says this. */
   isLater: boolean;
   usual: unknown;
@@ -133,10 +128,7 @@ type Field = Readonly<{
 
 const fieldOf = (table: string, name: string): Field => {
   const later = LATER[table as TableName];
-  return {
-    ...{ name, first: `{"${name}":`, next: `,"${name}":` },
-    ...{ isLater: later.has(name), usual: later.get(name) },
-  };
+  return { name, isLater: later.has(name), usual: later.get(name) };
 };
 
 /** Every field of a table in the order of canonical JSON. */
@@ -152,17 +144,16 @@ const IN_ORDER = Object.fromEntries(
 /** Whether a row may lack that field: it came later, and says nothing there. */
 export const mayLack = (table: TableName, field: string) => LATER[table].has(field);
 
-/**
- * `canonical(packed(table, row))`, without the object in between: every node does this several times for each change, and the
- * fields of a row are known.
- */
-export function packedText<T extends TableName>(table: T, row: Entities[T]): string {
-  let text = '';
+/** The fields of `packed(table, row)` one by one, in their order, without the object. */
+export function packedEach<T extends TableName>(
+  table: T,
+  row: Entities[T],
+  take: (name: string, value: unknown) => void,
+): void {
   for (const field of IN_ORDER[table]) {
     const value = saidIn(row, field);
-    if (value !== undefined) text += (text === '' ? field.first : field.next) + canonical(value);
+    if (value !== undefined) take(field.name, value);
   }
-  return text === '' ? '{}' : `${text}}`;
 }
 
 /** Every field of a table, and what it is where a row lacks it; made by the row itself where undefined. */
