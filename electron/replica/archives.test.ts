@@ -4,9 +4,10 @@ import { describe, expect, it } from 'vitest';
 import type { Activity, Job } from '../../shared/domain/model.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { fresh } from '../../shared/domain/versions.ts';
-import { assertWhole, SegmentedArchive } from './archives.ts';
+import { SegmentedArchive } from './archives.ts';
 import { Digest } from './digest.ts';
 import { StateError } from './errors.ts';
+import { assertWhole } from './segments.ts';
 
 function archive() {
   const digest = new Digest();

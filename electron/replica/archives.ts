@@ -4,9 +4,6 @@
  * that starts with a hundred thousand records has hundreds of items to look at. Which records a segment holds follows
  * from the records alone, so every node seals the same.
  */
-import { hash } from 'node:crypto';
-import { inflateRawSync } from 'node:zlib';
-import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
 import type { Filed } from '../../shared/domain/tables.ts';
 import { unpacked } from '../../shared/domain/versions.ts';
@@ -14,23 +11,12 @@ import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
 import { jsonBytes } from './json-bytes.ts';
 import { isFull, Packing } from './packing.ts';
+import { Positions } from './positions.ts';
+import { compact, hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
 import { Slabs } from './slabs.ts';
 
 /** Unpacked segments that are kept: reading on where one was costs nothing. */
 const KEPT = 4;
-
-/** A full segment: as memory and snapshots hold it. */
-export type Segment = Readonly<{
-  /** The position of its first record. */
-  first: number;
-  count: number;
-  /** None where an id is the number of the record: of activities. */
-  ids: readonly string[];
-  /** SHA-256 of its text, in hexadecimal. */
-  sha256: string;
-  /** The text, deflated: one line of canonical JSON a record. */
-  bytes: Buffer;
-}>;
 
 /** Everything of an archive as it is now, for a snapshot. */
 export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: readonly string[] }>;
@@ -65,7 +51,9 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   #openIds: string[] = [];
   #openCharacters = 0;
   /** Where the newest record of each id is. */
-  readonly #positions = new Map<string, number>();
+  readonly #positions = new Positions((position) => this.#idAt(position));
+  /** Of the segment that was asked last. */
+  #lastIds: Readonly<{ segment: Segment; ids: readonly string[] }> | null = null;
   readonly #unpacked = new Map<Segment, readonly string[]>();
   readonly #written = new WeakMap<Archived[A], string>();
   readonly #packing = new Packing();
@@ -101,6 +89,13 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     const number = Number(id);
     const isOne = Number.isInteger(number) && number >= 1 && number <= this.length && String(number) === id;
     return isOne ? number - 1 : undefined;
+  }
+
+  #idAt(position: number): string | undefined {
+    const segment = this.#segmentOf(position);
+    if (segment === undefined) return this.#openIds[position - this.#sealed];
+    if (this.#lastIds?.segment !== segment) this.#lastIds = { segment, ids: segment.ids };
+    return this.#lastIds.ids[position - segment.first];
   }
 
   at(position: number): Archived[A] | undefined {
@@ -191,7 +186,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   }
 
   #seal(sealed: Segment): void {
-    const segment = { ...sealed, bytes: this.#slabs.keep(sealed.bytes) };
+    const segment = compact(sealed, this.#slabs.keep(sealed.bytes));
     this.#segments.push(segment);
     this.#items.add(itemOf(() => segmentItem(this.#name, segment)));
   }
@@ -243,30 +238,6 @@ export function archivedRecord<A extends ArchiveName>(name: A, line: string): Ar
 export const archivedItem = (name: ArchiveName, position: number, line: string) =>
   `archived ${name} ${position} ${line}`;
 
-/** A full segment as the digest counts it. */
-export const segmentItem = (name: ArchiveName, { first, count, sha256, ids }: Segment) =>
-  canonical(['segment', name, first, count, sha256, ids]);
-
-const isNumbered = (name: ArchiveName) => name === 'activity';
-
-const hasItsIds = (name: ArchiveName, { count, ids }: Segment) =>
-  ids.length === (isNumbered(name) ? 0 : count);
-
-/** @throws StateError where a segment does not hold what it says */
-export function assertWhole(name: ArchiveName, segment: Segment): void {
-  const { bytes, sha256, count } = segment;
-  const text = inflate(bytes);
-  if (hash('sha256', text) === sha256 && linesIn(text) === count && hasItsIds(name, segment)) return;
-  throw new StateError(`a segment of "${name}" does not hold what it says`);
-}
-
-/** Records hold no line breaks as they are: JSON writes them in another way. */
-function linesIn(text: string): number {
-  let lines = 1;
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines += 1;
-  return lines;
-}
-
 function firstLines(text: string, count: number): string {
   return text.split('\n').slice(0, count).join('\n');
 }
@@ -276,17 +247,4 @@ function lineOf<A extends ArchiveName>(name: A, record: Archived[A]): string {
   return jsonBytes()
     .row(name, record as Archived['jobs' | 'prints'])
     .text();
-}
-
-/** Longer than any segment: its last record may be the longest there is. */
-const MAX_TEXT = 64 * 1024 * 1024;
-/** As long as most segments: they come out in one piece, and need not be put together of many that all go again. */
-const IN_ONE_PIECE = 128 * 1024;
-
-function inflate(bytes: Buffer): string {
-  try {
-    return inflateRawSync(bytes, { maxOutputLength: MAX_TEXT, chunkSize: IN_ONE_PIECE }).toString('utf8');
-  } catch (cause) {
-    throw new StateError('a segment of an archive cannot be unpacked', { cause });
-  }
 }

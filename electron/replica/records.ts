@@ -15,11 +15,12 @@ import {
 import { SHAPES } from '../../shared/domain/shapes.ts';
 import { FIRST_VERSION, mayLack, RULES_VERSION, unpacked } from '../../shared/domain/versions.ts';
 import { Roster } from '../membership/roster/types.ts';
-import type { FrozenArchive, Segment } from './archives.ts';
+import type { FrozenArchive } from './archives.ts';
 import { Founding, type LogAnswer } from './envelope.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import type { KeyRecord } from './keys.ts';
 import { rowItem } from './row-digest.ts';
+import type { Segment } from './segments.ts';
 import type { Outcome, SessionRecord } from './sessions.ts';
 
 const whole = z.int().nonnegative();

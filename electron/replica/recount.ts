@@ -5,13 +5,14 @@
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName } from '../../shared/domain/model.ts';
 import { FIRST_VERSION } from '../../shared/domain/versions.ts';
-import { archivedItem, archivedRecord, assertWhole, segmentItem } from './archives.ts';
+import { archivedItem, archivedRecord } from './archives.ts';
 import { hashOf, HashSum } from './digest.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
 import { plainItem } from './plain-lines.ts';
 import { type Header, parseRecord } from './records.ts';
 import { rowItem } from './row-digest.ts';
+import { assertWhole, segmentItem } from './segments.ts';
 import { sessionItems } from './sessions.ts';
 
 /** A full segment that was found to hold what it says. `item`: its hash in the digest. */
