@@ -5,6 +5,6 @@
 export const NODE_FLAGS = [
   // As many threads for V8 as there are cores to spare. Node's four take the event loop's core where there are two.
   '--v8-pool-size=0',
-  // A quarter of Node 20's room for new objects, in MB: a pause is as long as it takes to copy those that are still in use.
-  '--max-semi-space-size=4',
+  // Half of Node 20's room for new objects, in MB: a pause is as long as it takes to copy those that are still in use.
+  '--max-semi-space-size=8',
 ] as const;
