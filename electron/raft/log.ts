@@ -4,10 +4,13 @@
  * for followers that are a little late.
  */
 import { InvariantError, invariant } from './invariant.ts';
+import { Packed, PACKED_ENTRIES } from './packed.ts';
 import type { Entry, Index, SnapshotMeta, Term } from './types.ts';
 
 /** Beyond its text, what an entry costs in memory and on the wire, roughly. */
 const ENTRY_OVERHEAD_BYTES = 64;
+/** Less than a millisecond: what a start finds may be many times that, and is packed little by little. */
+const PACKED_AT_ONCE = 8 * PACKED_ENTRIES;
 
 /** An estimate, which is enough for bounds: text counts one byte per UTF-16 unit. */
 export function entryBytes({ payload }: Entry): number {
@@ -26,7 +29,10 @@ export function entryBytes({ payload }: Entry): number {
 
 export class Log {
   #base: Readonly<{ index: Index; term: Term }>;
-  #entries: Entry[] = [];
+  /** One for each index: its entry, or those that it is packed with. */
+  #entries: (Entry | Packed)[] = [];
+  /** Up to here it has packed what can be. */
+  #packedTo: Index = 0;
   #snapshot: SnapshotMeta | null;
 
   /**
@@ -69,19 +75,22 @@ export class Log {
   /** The entries from `from` to `to`, both included. They must be in memory. */
   between(from: Index, to: Index): readonly Entry[] {
     invariant(from >= this.firstIndex && to <= this.lastIndex, `entries ${from} to ${to} are not in memory`);
-    return this.#entries.slice(from - this.firstIndex, to - this.firstIndex + 1);
+    const entries: Entry[] = [];
+    for (let index = from; index <= to; index++) entries.push(this.#at(index));
+    return entries;
   }
 
   /** Entries from `from` on, as many as fit into `maxBytes`, and at least one if there is one. */
   upTo(from: Index, maxBytes: number): readonly Entry[] {
-    let bytes = 0;
-    let to = from - 1;
-    for (let index = from; index <= this.lastIndex; index++) {
-      bytes += entryBytes(this.#at(index));
-      if (bytes > maxBytes && to >= from) break;
-      to = index;
+    invariant(from >= this.firstIndex, `entry ${from} is not in memory`);
+    const entries: Entry[] = [];
+    for (let index = from, bytes = 0; index <= this.lastIndex; index++) {
+      const entry = this.#at(index);
+      bytes += entryBytes(entry);
+      if (bytes > maxBytes && entries.length > 0) break;
+      entries.push(entry);
     }
-    return this.between(from, to);
+    return entries;
   }
 
   /**
@@ -108,6 +117,18 @@ export class Log {
       invariant(entry.index === this.lastIndex + 1, `entry ${entry.index} does not follow ${this.lastIndex}`);
       invariant(entry.term >= this.lastTerm, `entry ${entry.index} has a lower term than its predecessor`);
       this.#entries.push(entry);
+    }
+  }
+
+  /** The entries up to here are applied, so they never change and are seldom read: they may take less room. */
+  pack(applied: Index): void {
+    let from = Math.max(this.#packedTo + 1, this.firstIndex);
+    const last = Math.min(applied, from + PACKED_AT_ONCE - 1);
+    for (; from + PACKED_ENTRIES - 1 <= last; from += PACKED_ENTRIES) {
+      const to = from + PACKED_ENTRIES - 1;
+      const packed = Packed.of(this.between(from, to));
+      if (packed !== null) this.#entries.fill(packed, from - this.firstIndex, to - this.firstIndex + 1);
+      this.#packedTo = to;
     }
   }
 
@@ -147,8 +168,8 @@ export class Log {
   }
 
   #at(index: Index): Entry {
-    const entry = this.#entries[index - this.firstIndex];
-    if (entry === undefined) throw new InvariantError(`entry ${index} is not in memory`);
-    return entry;
+    const held = this.#entries[index - this.firstIndex];
+    if (held === undefined) throw new InvariantError(`entry ${index} is not in memory`);
+    return held instanceof Packed ? held.at(index) : held;
   }
 }
