@@ -27,7 +27,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'keys-not-in-snapshots',
     rule: 'a snapshot holds what makes retries safe',
     file: 'replica/keys.ts',
-    find: '    return Array.from(this.#kept.values(), ({ record }) => record);',
+    find: '    return recordsOf(this.#kept.freeze());',
     replace: '    return [];',
   },
   {

@@ -24,7 +24,7 @@ export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: reado
 /** A record that is in no full segment yet. */
 class Open implements Item {
   hash: string | null = null;
-  isGone = false;
+  place = 0;
   readonly archive: ArchiveName;
   readonly position: number;
   readonly line: string;

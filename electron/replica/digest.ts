@@ -10,8 +10,6 @@ const LIMB = 2 ** 32;
 
 /** Items that wait to be hashed at most: what the sum costs whoever asks for it, some 4 ms. */
 const WAITING = 2_048;
-/** Those that were dealt with are cut off when they are so many. */
-const MAX_DONE = 4_096;
 
 export class HashSum {
   readonly #limbs = new Uint32Array(LIMBS);
@@ -46,76 +44,72 @@ export const hashOf = (text: string | Uint8Array): string => hash('sha256', text
 export type Item = {
   /** `hashOf` its text, once that was counted; null at first, unless whoever adds it has the text at hand. */
   hash: string | null;
-  isGone: boolean;
+  /** Where it waits to be hashed: the digest's to say. */
+  place: number;
   /** As it is or in UTF-8, to be hashed at once. Asked for once, or never where the item goes again soon. */
   readonly text: () => string | Uint8Array;
 };
 
-export const itemOf = (text: () => string): Item => ({ hash: null, isGone: false, text });
+export const itemOf = (text: () => string): Item => ({ hash: null, place: 0, text });
 
-/** Told of every item of state that comes and goes. */
+/** Told of every item of state that comes and goes, once of each. */
 export type Items = Readonly<{
   add: (item: Item) => void;
   remove: (item: Item) => void;
 }>;
 
 export class Digest implements Items {
-  readonly #sum = new HashSum();
+  /** For what is hashed as it comes, and keeps no item. */
+  readonly sum = new HashSum();
   readonly #mostWaiting: number;
   /**
-   * What came since it was last hashed, the oldest first; some of it went again. Most of what a change adds does so soon
-   * (an answer once it was seen, an activity once its segment is full): it is never hashed, nor even put into words.
+   * A ring of what came since it was last hashed; null where that went again. Most of what a change adds does so soon (an
+   * answer once it was seen, an activity once its segment is full): it is never hashed, nor even put into words.
    */
-  #waiting: Item[] = [];
-  /** How many at its front are dealt with. */
-  #done = 0;
+  readonly #waiting: (Item | null)[];
+  #oldest = 0;
+  /** From the oldest to the newest. */
+  #taken = 0;
 
   constructor(mostWaiting = WAITING) {
     this.#mostWaiting = mostWaiting;
+    this.#waiting = new Array<Item | null>(mostWaiting + 1).fill(null);
   }
 
   add(item: Item): void {
-    if (item.hash !== null) return this.#sum.add(item.hash);
-    this.#waiting.push(item);
-    if (this.#left() > this.#mostWaiting) this.#countOldest();
+    if (item.hash !== null) return this.sum.add(item.hash);
+    item.place = (this.#oldest + this.#taken++) % this.#waiting.length;
+    this.#waiting[item.place] = item;
+    if (this.#taken > this.#mostWaiting) this.#countOldest();
   }
 
   remove(item: Item): void {
-    if (item.hash !== null) this.#sum.remove(item.hash);
-    item.isGone = true;
+    if (item.hash !== null) this.sum.remove(item.hash);
+    else this.#waiting[item.place] = null;
   }
 
   /** Hashes what waits, one by one, until so many more fit: then nothing is left to do when they come, or the sum is asked for. */
   *makeRoom(items = this.#mostWaiting): Generator<undefined, void> {
     const enough = Math.max(0, this.#mostWaiting - items);
-    while (this.#left() > enough) {
-      this.#countOldest();
-      yield;
-    }
+    while (this.#taken > enough) if (this.#countOldest()) yield;
   }
 
   /** 64 hexadecimal digits. */
   toString(): string {
-    while (this.#left() > 0) this.#countOldest();
-    return this.#sum.toString();
+    while (this.#taken > 0) this.#countOldest();
+    return this.sum.toString();
   }
 
-  /** How many wait, but for those at the front that have gone: they cost nothing. */
-  #left(): number {
-    while (this.#waiting[this.#done]?.isGone === true) this.#done += 1;
-    if (this.#done >= MAX_DONE || this.#done === this.#waiting.length) {
-      this.#waiting = this.#waiting.slice(this.#done);
-      this.#done = 0;
-    }
-    return this.#waiting.length - this.#done;
-  }
-
-  #countOldest(): void {
-    const item = this.#waiting[this.#done];
-    if (item === undefined) return;
+  /** Whether it was still there. */
+  #countOldest(): boolean {
+    const item = this.#waiting[this.#oldest] ?? null;
+    this.#waiting[this.#oldest] = null;
+    this.#oldest = (this.#oldest + 1) % this.#waiting.length;
+    this.#taken -= 1;
+    if (item === null) return false;
     item.hash = hashOf(item.text());
-    this.#sum.add(item.hash);
-    this.#done += 1;
+    this.sum.add(item.hash);
+    return true;
   }
 }
 

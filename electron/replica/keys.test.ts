@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Digest, hashOf, HashSum } from './digest.ts';
+import { hashOf, HashSum } from './digest.ts';
 import { keyItem, Keys, MAX_KEYS } from './keys.ts';
 import { EXPIRY_AGE } from './sessions.ts';
 
 const answer = (id: string) => ({ ok: true, id }) as const;
 
 it('keys are kept for a day, and the newest of very many', () => {
-  const keys = new Keys(new Digest());
+  const keys = new Keys(new HashSum());
   const use = (key: string, age: number) => keys.once(key, 'command', age, () => answer(key));
   for (let n = 0; n < MAX_KEYS + 5; n++) use(`key ${n}`, n);
-  expect(keys.records()).toHaveLength(MAX_KEYS);
-  expect(keys.records()[0]?.key).toBe('key 5');
+  expect([...keys.records()]).toHaveLength(MAX_KEYS);
+  expect([...keys.records()][0]?.key).toBe('key 5');
   use('later', MAX_KEYS + 2 + EXPIRY_AGE);
-  expect(keys.records().map(({ key }) => key)).toEqual([
+  expect(Array.from(keys.records(), ({ key }) => key)).toEqual([
     ...[`key ${MAX_KEYS + 2}`, `key ${MAX_KEYS + 3}`, `key ${MAX_KEYS + 4}`],
     'later',
   ]);
@@ -22,8 +22,8 @@ it('keys are kept for a day, and the newest of very many', () => {
 it('the digest holds exactly the keys that are there, also once all have gone', () => {
   const use = fc.record({ key: fc.constantFrom('a', 'b', 'c', 'd'), after: fc.nat(EXPIRY_AGE + 9) });
   fc.assert(
-    fc.property(fc.array(use, { maxLength: 30 }), fc.nat(9), (uses, waiting) => {
-      const digest = new Digest(waiting);
+    fc.property(fc.array(use, { maxLength: 30 }), (uses) => {
+      const digest = new HashSum();
       const keys = new Keys(digest);
       let age = 0;
       for (const { key, after } of uses) {
@@ -33,7 +33,40 @@ it('the digest holds exactly the keys that are there, also once all have gone', 
       const sum = new HashSum();
       for (const record of keys.records()) sum.add(hashOf(keyItem(record)));
       expect(digest.toString()).toBe(sum.toString());
-      expect(keys.records().every((record) => record.age >= age - EXPIRY_AGE)).toBe(true);
+      expect([...keys.records()].every((record) => record.age >= age - EXPIRY_AGE)).toBe(true);
+    }),
+  );
+});
+
+it('a key is known for as long as it is kept, however many came before it, and no longer', () => {
+  const keys = new Keys(new HashSum());
+  const use = (n: number, says: string) => keys.once(`key ${n}`, 'command', 0, () => answer(says));
+  const answered = (says: string) => ({ kind: 'answered', answer: answer(says) });
+  for (let n = 0; n < 3.5 * MAX_KEYS; n++) {
+    use(n, `first ${n}`);
+    if (n % 97 !== 0) continue;
+    // The one before it makes room as soon as anybody asks.
+    const oldest = Math.max(0, n - MAX_KEYS + 2);
+    for (const known of [n, oldest]) expect(use(known, 'again')).toEqual(answered(`first ${known}`));
+  }
+  expect(use(2.5 * MAX_KEYS, 'again')).toEqual(answered('again'));
+  expect(use(2.5 * MAX_KEYS, 'once more')).toEqual(answered('again'));
+});
+
+it('keys and answers of any text come back as they were', () => {
+  const text = fc.string({ unit: fc.constantFrom('a', '"', '\\', 'ü', '😀', '\n', '\ud800'), maxLength: 4 });
+  fc.assert(
+    fc.property(fc.uniqueArray(text), fc.constantFrom('', 'a', '"', 'ü\\', '😀'), (all, prefix) => {
+      const keys = new Keys(new HashSum());
+      for (const key of all) keys.once(key, 'command', 0.1, () => answer(key));
+      expect([...keys.records()]).toEqual(
+        all.map((key) => ({ key, command: 'command', age: 0.1, answer: answer(key) })),
+      );
+      expect([...keys.answers(prefix)]).toEqual(
+        all.filter((key) => key.startsWith(prefix)).map((key) => [key.slice(prefix.length), answer(key)]),
+      );
+      for (const key of all)
+        expect(keys.once(key, 'another', 0.1, () => answer(''))).toEqual({ kind: 'keyReused' });
     }),
   );
 });

@@ -2,9 +2,11 @@
  * Idempotency keys inside the state machine: a request that a client repeats, on whichever
  * workstation and after whatever restart, is applied once and gets the first answer.
  */
-import type { Item, Items } from './digest.ts';
+import { ByteQueue } from './byte-queue.ts';
+import { hashOf, type HashSum } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
 import { jsonBytes } from './json-bytes.ts';
+import { Positions } from './positions.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';
 
 /** Keys kept at most; the oldest goes first. */
@@ -19,30 +21,33 @@ export const keyItem = (record: KeyRecord): string => written(record).text();
 const written = ({ key, command, age, answer }: KeyRecord) =>
   jsonBytes().value(['key', key, command, age, answer], 'as made');
 
-class Kept implements Item {
-  hash: string | null = null;
-  isGone = false;
-  readonly record: KeyRecord;
-  /** The one that came after it. To get at a map's oldest entry costs as much as the map has holes. */
-  next: Kept | null = null;
+/** A key is kept as bytes: its age, the hash of its item, and from here on that item. */
+const [AGE_AT, HASH_AT, ITEM_AT] = [0, 8, 40];
 
-  constructor(record: KeyRecord) {
-    this.record = record;
-  }
-  text(): Uint8Array {
-    return written(this.record).bytes();
-  }
+function recordOf(kept: Buffer): KeyRecord {
+  type Item = readonly ['key', string, string, number, LogAnswer];
+  const [, key, command, age, answer] = JSON.parse(kept.toString('utf8', ITEM_AT)) as Item;
+  return { key, command, age, answer };
 }
+
+function* recordsOf(all: Iterable<Buffer>): Generator<KeyRecord> {
+  for (const kept of all) yield recordOf(kept);
+}
+
+/** Where keys are, counted from the one that it began with. */
+type Table = Readonly<{ first: number; positions: Positions }>;
 
 export class Keys {
   /** In log order. */
-  readonly #kept = new Map<string, Kept>();
-  #oldest: Kept | null = null;
-  #newest: Kept | null = null;
-  readonly #items: Items;
+  readonly #kept = new ByteQueue();
+  /** Where the newest ones are, and where as many before them: nothing is taken out of either, the older goes as a whole. */
+  #newer = this.#newTable();
+  #older = this.#newTable();
+  readonly #sum: HashSum;
 
-  constructor(items: Items) {
-    this.#items = items;
+  /** @param sum of the state's digest */
+  constructor(sum: HashSum) {
+    this.#sum = sum;
   }
 
   /**
@@ -57,7 +62,7 @@ export class Keys {
     earlier: () => string | null = () => null,
   ): Outcome {
     this.#expire(age);
-    const first = this.#kept.get(key)?.record;
+    const first = this.#find(this.#newer, key) ?? this.#find(this.#older, key);
     if (first !== undefined) {
       const isSame = first.command === command || first.command === earlier();
       return isSame ? { kind: 'answered', answer: first.answer } : { kind: 'keyReused' };
@@ -67,36 +72,58 @@ export class Keys {
     return { kind: 'answered', answer };
   }
 
-  /** What was answered to those that begin so, by the rest of the key. */
+  /** What was answered to those that begin so, by the rest of the key. @param prefix of whole characters */
   answers(prefix: string): ReadonlyMap<string, LogAnswer> {
     const found = new Map<string, LogAnswer>();
-    for (const [key, kept] of this.#kept)
-      if (key.startsWith(prefix)) found.set(key.slice(prefix.length), kept.record.answer);
+    // To read every one would hold the event loop for 20 ms.
+    const begin = Buffer.from(JSON.stringify(['key', prefix]).slice(0, -'"]'.length));
+    for (const kept of this.#kept.holding(begin)) {
+      if (kept.indexOf(begin, ITEM_AT) !== ITEM_AT) continue;
+      const { key, answer } = recordOf(kept);
+      found.set(key.slice(prefix.length), answer);
+    }
     return found;
   }
 
-  records(): KeyRecord[] {
-    return Array.from(this.#kept.values(), ({ record }) => record);
+  /** Those of now, read as they are asked for. */
+  records(): Iterable<KeyRecord> {
+    return recordsOf(this.#kept.freeze());
   }
 
-  /** Takes in what came last, or puts back a record of a snapshot. @param hash of its item, where that is known */
-  restore(record: KeyRecord, hash: string | null = null): void {
-    const kept = new Kept(record);
-    kept.hash = hash;
-    this.#items.add(kept);
-    this.#kept.set(record.key, kept);
-    if (this.#newest === null) this.#oldest = kept;
-    else this.#newest.next = kept;
-    this.#newest = kept;
+  /** Takes in what came last, or puts back a record of a snapshot. */
+  restore(record: KeyRecord): void {
+    const item = written(record).bytes();
+    const hash = hashOf(item);
+    this.#sum.add(hash);
+    if (this.#kept.end - this.#newer.first === MAX_KEYS)
+      [this.#older, this.#newer] = [this.#newer, this.#newTable()];
+    this.#newer.positions.set(record.key, this.#kept.end - this.#newer.first);
+    const kept = this.#kept.push(ITEM_AT + item.length);
+    kept.writeDoubleLE(record.age, AGE_AT);
+    kept.write(hash, HASH_AT, 'latin1');
+    kept.set(item, ITEM_AT);
+  }
+
+  #newTable(): Table {
+    const first = this.#kept.end;
+    return { first, positions: new Positions((position) => this.#at(first + position)?.key) };
+  }
+
+  #find({ first, positions }: Table, key: string): KeyRecord | undefined {
+    const position = positions.get(key);
+    return position === undefined ? undefined : this.#at(first + position);
+  }
+
+  #at(position: number): KeyRecord | undefined {
+    const kept = this.#kept.at(position);
+    return kept && recordOf(kept);
   }
 
   #expire(age: number): void {
-    for (let oldest = this.#oldest; oldest !== null; oldest = oldest.next) {
-      if (oldest.record.age >= age - EXPIRY_AGE && this.#kept.size < MAX_KEYS) break;
-      this.#kept.delete(oldest.record.key);
-      this.#items.remove(oldest);
-      this.#oldest = oldest.next;
+    for (let oldest = this.#kept.oldest(); oldest !== undefined; oldest = this.#kept.oldest()) {
+      if (oldest.readDoubleLE(AGE_AT) >= age - EXPIRY_AGE && this.#kept.size < MAX_KEYS) return;
+      this.#sum.remove(oldest.toString('latin1', HASH_AT, ITEM_AT));
+      this.#kept.shift();
     }
-    if (this.#oldest === null) this.#newest = null;
   }
 }

@@ -83,7 +83,7 @@ export class Machine {
   /** What a snapshot says that its records amount to. */
   #declared: string | null = null;
   readonly #sessions = new Sessions(this.#digest);
-  readonly #keys = new Keys(this.#digest);
+  readonly #keys = new Keys(this.#digest.sum);
   readonly #rows = new RowDigest(this.#digest);
   #index: Index = 0;
   #term: Term = 0;
@@ -340,7 +340,6 @@ export class Machine {
    */
   restore(line: string): void {
     const item = plainItem(line);
-    const hash = item === null ? null : hashOf(item);
     const record = parseRecord(line, item !== null);
     if ((record.kind === 'state') !== (this.#index === 0))
       throw new StateError('a snapshot begins with the header of its state and has no other');
@@ -358,9 +357,9 @@ export class Machine {
       case 'session':
         return this.#sessions.restore(record.value);
       case 'key':
-        return this.#keys.restore(record.value, hash);
+        return this.#keys.restore(record.value);
       case 'row':
-        this.#rows.take(record.change, hash);
+        this.#rows.take(record.change, item === null ? null : hashOf(item));
         return this.#tables.commit([record.change]);
       case 'segment':
         return this.#archives[record.archive].restoreSegment(record.segment);

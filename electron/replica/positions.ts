@@ -1,5 +1,5 @@
 /**
- * Where the newest record of each id is in an archive, without the ids: a `Map` of those of 100,000 jobs and their prints takes
+ * Where the newest record of each id is, in an archive or among the keys, without the ids: a `Map` of those of 100,000 jobs and their prints takes
  * 10 MB, all of which the garbage collector goes through again and again. A hash table with linear probing (Knuth, TAOCP 3, §6.4).
  */
 import { randomInt } from 'node:crypto';

@@ -137,7 +137,7 @@ export function parseRecord(line: string, isSound = false): StateRecord {
 /** All that a state holds beside its header. */
 export type Contents = Readonly<{
   sessions: readonly SessionRecord[];
-  keys: readonly KeyRecord[];
+  keys: Iterable<KeyRecord>;
   tables: readonly (readonly [TableName, readonly Entities[TableName][]])[];
   archives: readonly (readonly [ArchiveName, FrozenArchive])[];
 }>;

@@ -6,7 +6,7 @@ import { jsonBytes } from './json-bytes.ts';
 
 class Row implements Item {
   hash: string | null = null;
-  isGone = false;
+  place = 0;
   readonly table: TableName;
   readonly entity: Entities[TableName];
 

@@ -5,6 +5,7 @@
  */
 import type { LogAnswer, LogInput } from './envelope.ts';
 import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './errors.ts';
+import { renewed } from './renewed.ts';
 import { type Outcome, WINDOW } from './sessions.ts';
 import type { Forwarded } from './wire.ts';
 
@@ -35,7 +36,7 @@ type Pending = {
 };
 
 export class Submissions {
-  readonly #pending = new Map<number, Pending>();
+  #pending = new Map<number, Pending>();
   readonly #answered: (ms: number) => void;
   #next = 1;
 
@@ -55,7 +56,7 @@ export class Submissions {
     }
     return new Promise((resolve, reject) => {
       const seq = this.#next++;
-      this.#pending.set(seq, {
+      this.#pending = renewed(this.#pending, seq).set(seq, {
         seq,
         key: by.key,
         operator: by.operator,
