@@ -47,3 +47,11 @@ it('a start takes what the one before compiled', async () => {
   // What V8 does not take is written anew.
   expect(await written()).toEqual(before);
 });
+
+it('V8 knows every flag that it is given', async () => {
+  const shop = await startShop({ workstations: 1 });
+  onTestFinished(() => shop.stopAll());
+  const started = shop.process(1);
+  await started.kill('SIGTERM');
+  expect(started.stderr).not.toContain('flag');
+});

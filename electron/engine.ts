@@ -28,8 +28,8 @@ export function hasStarted(workstation: Pick<Workstation, 'watch'>): void {
   // New objects get more room where many come, as V8 does by itself.
   setFlagsFromString('--semi-space-growth-factor=2');
   // What is called often is compiled for speed after a thirteenth of the calls that V8 waits for. A shop has few changes a
-  // minute: with V8's own patience its workstations would run the slow code for days.
-  setFlagsFromString('--interrupt-budget=10000');
+  // minute: with V8's own patience its workstations would run the slow code for days. The V8 of later Nodes knows no such flag.
+  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=10000');
   const worked = shrinkAfterWork();
   workstation.watch({ changes: worked, reset: worked });
 }
