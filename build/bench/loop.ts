@@ -63,17 +63,22 @@ async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): P
   return [...whileBusy, ...overRounds(caughtUp)];
 }
 
-/** A follower has missed so much that it needs a snapshot. */
-async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
+/** A follower has missed so much that it needs a snapshot. @param tries it may have caught up before it can be watched */
+async function catchUp(shop: ShopProcesses, clients: Clients, tries = 4): Promise<readonly Figure[]> {
   const leader = await shop.untilLed();
   const follower = shop.numbers.find((number) => number !== leader) ?? 1;
+  const left = await loopDelayOf(shop.url(leader));
   await shop.kill(follower);
   await write(shop, clients, 2 * STRETCH);
   await untilQuiet();
   await loopDelayOf(shop.url(leader));
   await shop.start(follower);
   // It keeps count from the first look on.
-  await loopDelayOf(shop.url(follower));
+  const first = await loopDelayOf(shop.url(follower));
+  if (first.appliedIndex > left.appliedIndex) {
+    if (tries === 1) throw new Error('The follower had its snapshot each time before it could be watched.');
+    return catchUp(shop, clients, tries - 1);
+  }
   await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
   const [own, leaders] = await Promise.all([loopDelayOf(shop.url(follower)), loopDelayOf(shop.url(leader))]);
   return [...told('of one that catches up', [own]), ...told('of its leader meanwhile', [leaders])];

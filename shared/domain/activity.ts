@@ -58,7 +58,7 @@ export function difference(table: Told, id: Id, before: object, after: object): 
     is[name] = now;
     differs = true;
   }
-  // With its keys in order, as it is written (`canonical`).
+  // With its keys in order, as it is written: nothing has to be sorted then.
   return differs ? [{ after: is, before: was, id, table }] : [];
 }
 

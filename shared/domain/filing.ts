@@ -16,7 +16,7 @@ export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }
   if (changes.length === 0) return;
   draft.file({
     archive: 'activity',
-    // With its keys in order, as it is written (`canonical`).
+    // With its keys in order, as it is written: nothing has to be sorted then.
     entity: {
       action: command.type,
       at,
