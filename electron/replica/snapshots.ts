@@ -11,7 +11,7 @@ import { type KnownSegments, Recount } from './recount.ts';
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
 /** So long the event loop is held at a time. */
-const LOADING_MS = 4;
+const LOADING_MS = 2;
 /** Shorter: changes are applied in the same turns. */
 const CHECKING_MS = 1;
 
