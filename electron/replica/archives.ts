@@ -12,14 +12,22 @@ import { StateError } from './errors.ts';
 import { jsonBytes } from './json-bytes.ts';
 import { isFull, Packing } from './packing.ts';
 import { Positions } from './positions.ts';
-import { compact, hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
+import {
+  compact,
+  type CompactSegment,
+  hasItsIds,
+  inflate,
+  isNumbered,
+  type Segment,
+  segmentItem,
+} from './segments.ts';
 import { Slabs } from './slabs.ts';
 
 /** Unpacked segments that are kept: reading on where one was costs nothing. */
 const KEPT = 4;
 
 /** Everything of an archive as it is now, for a snapshot. */
-export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: readonly string[] }>;
+export type FrozenArchive = Readonly<{ segments: readonly CompactSegment[]; open: readonly string[] }>;
 
 /** A record that is in no full segment yet. */
 class Open implements Item {
@@ -44,7 +52,7 @@ const linesOf = (records: readonly Open[]): readonly string[] => records.map(({ 
 export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A]> {
   readonly #name: A;
   readonly #items: Items;
-  readonly #segments: Segment[] = [];
+  readonly #segments: CompactSegment[] = [];
   readonly #slabs = new Slabs();
   /** The newest records, which fill no segment yet. */
   #open: Open[] = [];

@@ -20,7 +20,7 @@ import { Founding, type LogAnswer } from './envelope.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import type { KeyRecord } from './keys.ts';
 import { rowItem } from './row-digest.ts';
-import type { Segment } from './segments.ts';
+import type { CompactSegment, Segment } from './segments.ts';
 import type { Outcome, SessionRecord } from './sessions.ts';
 
 const whole = z.int().nonnegative();
@@ -152,10 +152,15 @@ export function* recordLines(
   for (const one of keys) yield JSON.stringify(['key', one]);
   for (const [table, entities] of tables) for (const entity of entities) yield rowItem(table, entity);
   for (const [archive, { segments, open }] of archives) {
-    for (const { bytes, ...rest } of segments)
-      yield JSON.stringify(['segment', { archive, ...rest, bytes: bytes.toString('base64') }]);
+    for (const one of segments) yield segmentLine(archive, one);
     for (const line of open) yield JSON.stringify(['archived', { archive, line }]);
   }
+}
+
+/** Put together by hand: every snapshot holds the whole history, in which `JSON.stringify` would look at each letter. */
+function segmentLine(archive: ArchiveName, { first, count, idsJson, sha256, bytes }: CompactSegment): string {
+  const head = `"archive":"${archive}","first":${first},"count":${count},"ids":${idsJson},"sha256":"${sha256}"`;
+  return `["segment",{${head},"bytes":"${bytes.toString('base64')}"}]`;
 }
 
 function pair(line: string): [string, unknown] {

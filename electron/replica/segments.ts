@@ -19,13 +19,16 @@ export type Segment = Readonly<{
 }>;
 
 /** With its ids as one text, of which a list is made for whoever asks. */
-export function compact({ first, count, ids, sha256 }: Segment, bytes: Buffer): Segment {
-  const text = JSON.stringify(ids);
+export type CompactSegment = Segment & Readonly<{ idsJson: string }>;
+
+export function compact({ first, count, ids, sha256 }: Segment, bytes: Buffer): CompactSegment {
+  const idsJson = JSON.stringify(ids);
   return {
     first,
     count,
+    idsJson,
     get ids() {
-      return JSON.parse(text) as string[];
+      return JSON.parse(idsJson) as string[];
     },
     sha256,
     bytes,
