@@ -62,7 +62,7 @@ export class ByteQueue {
   }
 
   /** Those that have these bytes in them; where few do, at the cost of one search through all bytes. */
-  holding(bytes: Uint8Array): readonly Buffer[] {
+  holding(bytes: Buffer): readonly Buffer[] {
     const blocks = this.#blocks.filter((block) => block.bytes.includes(bytes));
     return [...between(blocks, this.#first, this.#end)].filter((record) => record.includes(bytes));
   }
