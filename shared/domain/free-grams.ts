@@ -14,45 +14,41 @@ export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 
 const gives = (spool: Spool | null | undefined) => (spool && !spool.retired ? Math.max(0, freeOn(spool)) : 0);
 
 type Called = Pick<Filament, 'material' | 'colour'>;
-/** `keys`: the two sums that its spools count in, by `colourKey`. */
-type Kind = Called & Readonly<{ keys: readonly string[] }>;
+/** Milligrams of one material: in any colour, and by the name of each in small letters. */
+type Sums = { any: number; readonly byColour: Map<string, number> };
 
-const kindOf = ({ material, colour }: Called): Kind => ({
-  material,
-  colour,
-  keys: [colourKey(material, null), colourKey(material, colour)],
-});
-
-/**
- * Sums over the spools in use. Kept up from changes; `base` is what they were before: a draft has its own sums on top
- * of the shop's.
- */
+/** Sums over the spools in use, kept up from changes. */
 export class FreeGrams {
-  readonly #base: FreeGrams | null;
-  readonly #kinds = new Map<Id, Kind | null>();
-  /** By filament, and by `colourKey`. */
+  readonly #base: FreeGrams | ReadonlyMap<Id, Called>;
+  /** On top of other sums: the filaments that are called otherwise than there; null: it is gone. */
+  readonly #renamed = new Map<Id, Called | null>();
   readonly #filaments = new Map<Id, number>();
-  readonly #colours = new Map<string, number>();
+  readonly #materials = new Map<string, Sums>();
 
-  constructor(base: FreeGrams | null = null) {
+  /**
+   * @param base what the sums were before: a draft has its own on top of the shop's. The shop's own are given its table of
+   *   filaments, which takes each change after they have.
+   */
+  constructor(base: FreeGrams | ReadonlyMap<Id, Called>) {
     this.#base = base;
   }
 
   /** Free milligrams of a material, in one colour or in any. */
   of(material: string, colour: string | null): number {
-    return this.#ofColour(colourKey(material, colour));
+    const sums = this.#materials.get(material);
+    const own = colour === null ? sums?.any : sums?.byColour.get(colour.toLowerCase());
+    return (this.#base instanceof FreeGrams ? this.#base.of(material, colour) : 0) + (own ?? 0);
   }
 
-  #ofColour(key: string): number {
-    return (this.#base === null ? 0 : this.#base.#ofColour(key)) + (this.#colours.get(key) ?? 0);
-  }
   #ofFilament(id: Id): number {
-    return (this.#base === null ? 0 : this.#base.#ofFilament(id)) + (this.#filaments.get(id) ?? 0);
+    return (
+      (this.#base instanceof FreeGrams ? this.#base.#ofFilament(id) : 0) + (this.#filaments.get(id) ?? 0)
+    );
   }
-  #kindOf(id: Id): Kind | null {
-    const kind = this.#kinds.get(id);
-    if (kind !== undefined || this.#base === null) return kind ?? null;
-    return this.#base.#kindOf(id);
+  #calledOf(id: Id): Called | null {
+    if (!(this.#base instanceof FreeGrams)) return this.#base.get(id) ?? null;
+    const called = this.#renamed.get(id);
+    return called === undefined ? this.#base.#calledOf(id) : called;
   }
 
   /** @param before what the table had under that id */
@@ -68,22 +64,25 @@ export class FreeGrams {
   #add(filament: Id, mg: number): void {
     if (mg === 0) return;
     this.#filaments.set(filament, (this.#filaments.get(filament) ?? 0) + mg);
-    this.#addTo(this.#kindOf(filament), mg);
+    this.#addTo(this.#calledOf(filament), mg);
   }
 
-  #addTo(kind: Kind | null, mg: number): void {
-    if (kind === null || mg === 0) return;
-    for (const key of kind.keys) this.#colours.set(key, (this.#colours.get(key) ?? 0) + mg);
+  #addTo(called: Called | null, mg: number): void {
+    if (called === null || mg === 0) return;
+    let sums = this.#materials.get(called.material);
+    if (sums === undefined) this.#materials.set(called.material, (sums = { any: 0, byColour: new Map() }));
+    const colour = called.colour.toLowerCase();
+    sums.any += mg;
+    sums.byColour.set(colour, (sums.byColour.get(colour) ?? 0) + mg);
   }
 
   /** A filament that is called otherwise takes what its spools give along. */
   #takeFilament(id: Id, after: Called | null): void {
-    const before = this.#kindOf(id);
+    const before = this.#calledOf(id);
     if (before?.material === after?.material && before?.colour === after?.colour) return;
     const mg = this.#ofFilament(id);
     this.#addTo(before, -mg);
-    const kind = after && kindOf(after);
-    this.#addTo(kind, mg);
-    this.#kinds.set(id, kind);
+    this.#addTo(after, mg);
+    if (this.#base instanceof FreeGrams) this.#renamed.set(id, after);
   }
 }

@@ -2,24 +2,31 @@ import type { Id } from './text.ts';
 
 const NONE: readonly Id[] = [];
 
-/** Ids by the id of what they belong to. */
+/** Ids by the id of what they belong to, in the order in which they came. */
 export class Groups {
-  readonly #members = new Map<Id, Set<Id>>();
+  /** Most have a single member, for which a set would take more memory than its record does. */
+  readonly #members = new Map<Id, Id | Set<Id>>();
 
   of(owner: Id): Iterable<Id> {
-    return this.#members.get(owner) ?? NONE;
+    const members = this.#members.get(owner);
+    return typeof members === 'string' ? [members] : (members ?? NONE);
   }
 
   move(id: Id, from: Id | undefined, to: Id | undefined): void {
     if (from === to) return;
-    if (from !== undefined) {
-      const members = this.#members.get(from);
-      members?.delete(id);
-      if (members?.size === 0) this.#members.delete(from);
-    }
-    if (to === undefined) return;
-    const members = this.#members.get(to);
-    if (members) members.add(id);
-    else this.#members.set(to, new Set([id]));
+    if (from !== undefined) this.#remove(id, from);
+    if (to !== undefined) this.#add(id, to);
+  }
+
+  #add(id: Id, owner: Id): void {
+    const members = this.#members.get(owner);
+    if (typeof members === 'object') members.add(id);
+    else this.#members.set(owner, members === undefined ? id : new Set([members, id]));
+  }
+
+  #remove(id: Id, owner: Id): void {
+    const members = this.#members.get(owner);
+    const isEmptied = typeof members === 'object' ? members.delete(id) && members.size === 0 : members === id;
+    if (isEmptied) this.#members.delete(owner);
   }
 }

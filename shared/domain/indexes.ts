@@ -57,8 +57,8 @@ class Finished {
   }
 }
 
-export class ShopIndexes implements Indexes {
-  readonly free = new FreeGrams();
+/** Those that lead to ids. */
+export class IdIndexes implements Omit<Indexes, 'free'> {
   readonly #products = new Products();
   readonly #spools = new Groups();
   readonly #prints = new Groups();
@@ -90,13 +90,7 @@ export class ShopIndexes implements Indexes {
   }
 
   /** @param before what the table had under that id */
-  take(change: Change, before: Entities[TableName] | undefined): void {
-    this.free.take(change, before);
-    this.takeIds(change, before);
-  }
-
-  /** The same for all but `free`. */
-  takeIds({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+  take({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
     switch (table) {
       case 'filaments':
         this.#products.take(id, before as Filament | undefined, entity);
@@ -121,6 +115,21 @@ export class ShopIndexes implements Indexes {
     if (is && was?.at !== is.at) this.#finished.add(is);
     if (after !== null && is === null) this.#open.add(id);
     else this.#open.delete(id);
+  }
+}
+
+export class ShopIndexes extends IdIndexes implements Indexes {
+  readonly free: FreeGrams;
+
+  /** @param filaments the shop's table, which takes each change after the indexes have */
+  constructor(filaments: ReadonlyMap<Id, Filament>) {
+    super();
+    this.free = new FreeGrams(filaments);
+  }
+
+  override take(change: Change, before: Entities[TableName] | undefined): void {
+    this.free.take(change, before);
+    super.take(change, before);
   }
 }
 

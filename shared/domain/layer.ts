@@ -3,7 +3,7 @@
  * the shop holds.
  */
 import { FreeGrams } from './free-grams.ts';
-import { isOver, overEarlier, ShopIndexes } from './indexes.ts';
+import { IdIndexes, isOver, overEarlier } from './indexes.ts';
 import { LayeredTables } from './layered-tables.ts';
 import type { Archive, Change, Filing, Indexes, State, TableName } from './model.ts';
 import type { Filed, FiledArchives } from './tables.ts';
@@ -41,7 +41,7 @@ class LayeredIndexes implements Indexes {
   readonly #below: State;
   readonly #tables: LayeredTables;
   /** Of what was put on top alone. */
-  readonly #above = new ShopIndexes();
+  readonly #above = new IdIndexes();
   /** Jobs that are over below, and otherwise on top. */
   #replaced = 0;
 
@@ -56,7 +56,7 @@ class LayeredIndexes implements Indexes {
     const { table, id } = change;
     const above = this.#tables[table].above(id);
     this.free.take(change, this.#tables[table].get(id));
-    this.#above.takeIds(change, above ?? undefined);
+    this.#above.take(change, above ?? undefined);
     if (table === 'jobs' && above === undefined && isOverIn(this.#below, id)) this.#replaced += 1;
   }
 
@@ -87,7 +87,7 @@ class LayeredIndexes implements Indexes {
       .map(({ id }) => id);
   }
 
-  *#both(table: TableName, ids: (index: Indexes) => Iterable<Id>): Generator<Id> {
+  *#both(table: TableName, ids: (index: Omit<Indexes, 'free'>) => Iterable<Id>): Generator<Id> {
     const rows = this.#tables[table];
     for (const id of ids(this.#below.index)) if (rows.above(id) === undefined) yield id;
     yield* ids(this.#above);

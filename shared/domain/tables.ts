@@ -45,7 +45,7 @@ export class ShopTables implements Shop {
 /** The mutable holder of all that a shop is. */
 export class Tables extends ShopTables implements State {
   readonly archive: FiledArchives;
-  readonly #index = new ShopIndexes();
+  readonly #index = new ShopIndexes(this.filaments);
   /** Held by whoever works with them alone: what nobody ended goes when it is collected. */
   readonly #stills = new Set<WeakRef<Still>>();
 
