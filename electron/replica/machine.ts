@@ -84,7 +84,7 @@ export class Machine {
   #declared: string | null = null;
   readonly #sessions = new Sessions(this.#digest);
   readonly #keys = new Keys(this.#digest.sum);
-  readonly #rows = new RowDigest(this.#digest);
+  readonly #rows = new RowDigest(this.#digest, this.#tables);
   #index: Index = 0;
   #term: Term = 0;
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
@@ -359,7 +359,8 @@ export class Machine {
       case 'key':
         return this.#keys.restore(record.value);
       case 'row':
-        this.#rows.take(record.change, item === null ? null : hashOf(item));
+        if (item === null) return this.#commit([record.change]);
+        this.#digest.sum.add(hashOf(item));
         return this.#tables.commit([record.change]);
       case 'segment':
         return this.#archives[record.archive].restoreSegment(record.segment);

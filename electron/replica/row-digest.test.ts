@@ -5,22 +5,27 @@ import { ShopTables } from '../../shared/domain/tables.ts';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { RowDigest } from './row-digest.ts';
 
-it('holds exactly the rows that are there', () => {
-  const change = fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd'), next: fc.option(fc.nat()) });
+it('holds exactly the rows that are there, however few of them it keeps', () => {
+  const change = fc.record({ id: fc.constantFrom(...'abcdefghij'.split('')), next: fc.option(fc.nat()) });
   fc.assert(
-    fc.property(fc.array(change, { maxLength: 40 }), fc.nat(9), (changes, waiting) => {
-      const digest = new Digest(waiting);
-      const rows = new RowDigest(digest);
-      const there = new ShopTables();
-      for (const { id, next } of changes) {
-        const entity = next === null ? null : { id, next };
-        const change = { table: 'counters', id, entity } as const;
-        rows.take(change);
-        there.put(change);
-      }
-      const sum = new HashSum();
-      for (const row of there.counters.values()) sum.add(hashOf(canonical(['counters', row])));
-      expect(digest.toString()).toBe(sum.toString());
-    }),
+    fc.property(
+      fc.array(change, { maxLength: 80, size: 'max' }),
+      fc.nat(4),
+      fc.nat(4),
+      (changes, waiting, more) => {
+        const digest = new Digest(waiting);
+        const there = new ShopTables();
+        const rows = new RowDigest(digest, there, waiting + more);
+        for (const { id, next } of changes) {
+          const entity = next === null ? null : { id, next };
+          const change = { table: 'counters', id, entity } as const;
+          rows.take(change);
+          there.put(change);
+        }
+        const sum = new HashSum();
+        for (const row of there.counters.values()) sum.add(hashOf(canonical(['counters', row])));
+        expect(digest.toString()).toBe(sum.toString());
+      },
+    ),
   );
 });

@@ -1,8 +1,13 @@
 /** Takes rows into the digest and out of it. */
-import type { Change, Entities, TableName } from '../../shared/domain/model.ts';
-import { TABLES } from '../../shared/domain/model.ts';
-import type { Item, Items } from './digest.ts';
+import type { Change, Entities, Shop, TableName } from '../../shared/domain/model.ts';
+import { type Digest, hashOf, type Item } from './digest.ts';
 import { jsonBytes } from './json-bytes.ts';
+
+/**
+ * Of a table's rows at least so many are kept as they went into the digest, the newest: to take one of them out again costs no
+ * hash. More than wait in the digest, which have to be found.
+ */
+const KEPT = 16_384;
 
 class Row implements Item {
   hash: string | null = null;
@@ -19,28 +24,37 @@ class Row implements Item {
   }
 }
 
-export class RowDigest {
-  readonly #items: Items;
-  /** By id: what went into the digest is taken out of it as it is. */
-  readonly #counted = new Map(TABLES.map((table) => [table, new Map<string, Row>()]));
+/** By id. `older` goes as a whole once `newer` is full: no map grows so large that growing holds the event loop. */
+type Kept = { newer: Map<string, Row>; older: Map<string, Row> };
 
-  constructor(items: Items) {
-    this.#items = items;
+export class RowDigest {
+  readonly #digest: Digest;
+  readonly #shop: Shop;
+  readonly #most: number;
+  readonly #kept: Partial<Record<TableName, Kept>> = {};
+
+  /** @param shop whose rows the digest holds; it takes each change after this has @param kept no fewer than wait in the digest */
+  constructor(digest: Digest, shop: Shop, kept = KEPT) {
+    this.#digest = digest;
+    this.#shop = shop;
+    this.#most = kept;
   }
 
-  /** @param hash of its item, where that is known */
-  take({ table, id, entity }: Change, hash: string | null = null): void {
-    const rows = this.#counted.get(table);
-    const before = rows?.get(id);
-    if (before !== undefined) this.#items.remove(before);
-    if (entity === null) {
-      rows?.delete(id);
-      return;
-    }
+  take({ table, id, entity }: Change): void {
+    const kept = (this.#kept[table] ??= { newer: new Map(), older: new Map() });
+    this.#remove(table, id, kept.newer.get(id) ?? kept.older.get(id));
+    kept.older.delete(id);
+    if (entity === null) return void kept.newer.delete(id);
+    if (kept.newer.size >= this.#most) [kept.older, kept.newer] = [kept.newer, new Map<string, Row>()];
     const row = new Row(table, entity);
-    row.hash = hash;
-    this.#items.add(row);
-    rows?.set(id, row);
+    this.#digest.add(row);
+    kept.newer.set(id, row);
+  }
+
+  #remove(table: TableName, id: string, row: Row | undefined): void {
+    if (row !== undefined) return this.#digest.remove(row);
+    const before = this.#shop[table].get(id);
+    if (before !== undefined) this.#digest.sum.remove(hashOf(written(table, before).bytes()));
   }
 }
 
