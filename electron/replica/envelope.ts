@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import type { Answer } from '../../shared/domain/answers.ts';
 import { lifted, type OldCommand, OldCommandSchema } from '../../shared/domain/commands-v2.ts';
-import type { CommandInput } from '../../shared/domain/commands.ts';
-import { compiled, CompiledCommand } from '../../shared/domain/compiled.ts';
+import { batchOf, type CommandInput, type SingleCommand } from '../../shared/domain/commands.ts';
+import { compiled, CompiledCommand, CompiledSingle } from '../../shared/domain/compiled.ts';
 import { lean } from '../../shared/domain/lean.ts';
 import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
@@ -67,6 +67,13 @@ const compiledEnvelope = compiled(Envelope);
 /** `said`: the command as it counts for its key, where that is not the command itself. */
 export type Envelope = z.output<typeof Envelope> & Readonly<{ said?: OldCommand }>;
 
+/** The envelope of a batch before its commands are read, and the batch afterwards. */
+const UnreadBatch = z.object({
+  ...stamps,
+  body: z.object({ ...run, command: z.object({ type: z.literal('batch'), commands: z.array(z.unknown()) }) }),
+});
+const ReadBatch = batchOf(z.custom<SingleCommand>());
+
 /** As a workstation reads it that knows the first rules alone. */
 const OldEnvelope = z.object({
   ...stamps,
@@ -98,12 +105,35 @@ export function encodeEnvelope(
  * @throws NewerEntryError where going on would mean to apply something else than newer nodes do
  */
 export function decodeEnvelope(data: string, version: number): Envelope | null {
+  return envelopeOf(decodeJson(data), version);
+}
+
+/** `decodeEnvelope` in steps: a batch may have a thousand commands, and each is one. */
+export function* decodeEnvelopeInSteps(data: string, version: number): Generator<undefined, Envelope | null> {
   const value = decodeJson(data);
   refuseNewer(value);
-  if (version <= FIRST_VERSION && versionOf(value) <= FIRST_VERSION) return decodeOld(value);
+  const unread = isOld(value, version) ? undefined : UnreadBatch.safeParse(value).data;
+  if (unread === undefined) return envelopeOf(value, version);
+  const commands: SingleCommand[] = [];
+  for (const each of unread.body.command.commands) {
+    yield;
+    const parsed = CompiledSingle.safeParse(each);
+    if (!parsed.success) return null;
+    commands.push(parsed.data);
+  }
+  const command = ReadBatch.safeParse({ type: 'batch', commands }).data;
+  return command === undefined ? null : { ...unread, body: { ...unread.body, command } };
+}
+
+function envelopeOf(value: unknown, version: number): Envelope | null {
+  refuseNewer(value);
+  if (isOld(value, version)) return decodeOld(value);
   const parsed = compiledEnvelope().safeParse(value);
   return parsed.success ? parsed.data : null;
 }
+
+const isOld = (value: unknown, version: number) =>
+  version <= FIRST_VERSION && versionOf(value) <= FIRST_VERSION;
 
 function decodeOld(value: unknown): Envelope | null {
   const parsed = OldEnvelope.safeParse(value);

@@ -29,6 +29,7 @@ import { SegmentedArchive } from './archives.ts';
 import { Digest, hashOf, type Item, itemOf } from './digest.ts';
 import {
   decodeEnvelope,
+  decodeEnvelopeInSteps,
   decodeFounding,
   type Envelope,
   type Founding,
@@ -139,7 +140,7 @@ export class Machine {
   *prepare(entry: Entry): Generator<undefined, void> {
     const { index, payload } = entry;
     if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
-    const envelope = decodeEnvelope(payload.data, this.#version);
+    const envelope = yield* decodeEnvelopeInSteps(payload.data, this.#version);
     this.#prepared = { entry, envelope };
     if (envelope?.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
     yield;

@@ -80,15 +80,20 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
 export async function loadSnapshot(storage: Storage, goOn: () => boolean): Promise<Machine | null> {
   const machine = new Machine();
   let sliceEnd = performance.now() + LOADING_MS;
+  const isDue = () => performance.now() >= sliceEnd;
+  const goesOnAfterTurn = async () => {
+    await turn();
+    sliceEnd = performance.now() + LOADING_MS;
+    return goOn();
+  };
   for await (const records of storage.readSnapshot()) {
     for (const record of records) {
       machine.restore(record);
-      if (performance.now() < sliceEnd) continue;
-      await turn();
-      if (!goOn()) return null;
-      sliceEnd = performance.now() + LOADING_MS;
+      if (isDue() && !(await goesOnAfterTurn())) return null;
     }
   }
+  const hashing = machine.prepareDigest();
+  while (hashing.next().done !== true) if (isDue() && !(await goesOnAfterTurn())) return null;
   machine.restored();
   return machine;
 }
