@@ -18,6 +18,9 @@ export type KeyRecord = Readonly<{ key: string; command: string; age: number; an
 /** A key as the digest counts it. */
 export const keyItem = (record: KeyRecord): string => written(record).text();
 
+/** A key of which that text, `item`, is at hand. */
+export type WrittenKey = Readonly<{ key: string; age: number; item: string }>;
+
 const written = ({ key, command, age, answer }: KeyRecord) =>
   jsonBytes().value(['key', key, command, age, answer], 'as made');
 
@@ -92,7 +95,15 @@ export class Keys {
 
   /** Takes in what came last, or puts back a record of a snapshot. */
   restore(record: KeyRecord): void {
-    const item = written(record).bytes();
+    this.#keep(record, written(record).bytes());
+  }
+
+  /** `restore` for one that need not be read. */
+  restoreWritten(key: WrittenKey): void {
+    this.#keep(key, Buffer.from(key.item));
+  }
+
+  #keep(record: Pick<KeyRecord, 'key' | 'age'>, item: Uint8Array): void {
     const hash = hashOf(item);
     this.#sum.add(hash);
     if (this.#kept.end - this.#newer.first === MAX_KEYS)

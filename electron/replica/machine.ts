@@ -41,7 +41,7 @@ import {
 import { StateError } from './errors.ts';
 import { jsonBytes } from './json-bytes.ts';
 import { Keys } from './keys.ts';
-import { plainItem } from './plain-lines.ts';
+import { isPlainRow, plainKey } from './plain-lines.ts';
 import { parseRecord, recordLines } from './records.ts';
 import { RowDigest } from './row-digest.ts';
 import { rosterOf } from './founding-roster.ts';
@@ -340,8 +340,10 @@ export class Machine {
    * @throws NewerSnapshotError, StateError
    */
   restore(line: string): void {
-    const item = plainItem(line);
-    const record = parseRecord(line, item !== null);
+    const key = this.#index === 0 ? null : plainKey(line);
+    if (key !== null) return this.#keys.restoreWritten(key);
+    const isPlain = isPlainRow(line);
+    const record = parseRecord(line, isPlain);
     if ((record.kind === 'state') !== (this.#index === 0))
       throw new StateError('a snapshot begins with the header of its state and has no other');
     switch (record.kind) {
@@ -360,8 +362,8 @@ export class Machine {
       case 'key':
         return this.#keys.restore(record.value);
       case 'row':
-        if (item === null) return this.#commit([record.change]);
-        this.#digest.sum.add(hashOf(item));
+        if (!isPlain) return this.#commit([record.change]);
+        this.#digest.sum.add(hashOf(line));
         return this.#tables.commit([record.change]);
       case 'segment':
         return this.#archives[record.archive].restoreSegment(record.segment);

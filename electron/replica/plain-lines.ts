@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { TABLES, type TableName } from '../../shared/domain/model.ts';
 import { SHAPES } from '../../shared/domain/shapes.ts';
 import { mayLack } from '../../shared/domain/versions.ts';
+import type { WrittenKey } from './keys.ts';
 
 /** A condition that is not known here is not passed over. */
 const KNOWN: ReadonlySet<string> = new Set([
@@ -79,11 +80,13 @@ const KEY = new RegExp(
   String.raw`^\["key",\{"key":(${TEXT}),"command":("[0-9a-f]{64}"),"age":(${DIGITS}),"answer":(\{"ok":true,"id":${TEXT}\})\}\]$`,
 );
 
-/** A plain key as the digest counts it (`keyItem`), or null. */
-function plainKeyItem(line: string): string | null {
-  const parts = KEY.exec(line);
-  return parts && `["key",${parts[1]},${parts[2]},${parts[3]},${parts[4]}]`;
+/** A key that is as it should be; null for any other line. */
+export function plainKey(line: string): WrittenKey | null {
+  const [, key, command, age, answer] = KEY.exec(line) ?? [];
+  if (key === undefined) return null;
+  return { key: key.slice(1, -1), age: Number(age), item: `["key",${key},${command},${age},${answer}]` };
 }
 
 /** A row or a key that is as it should be, as the digest counts it; null for any other line. */
-export const plainItem = (line: string): string | null => (isPlainRow(line) ? line : plainKeyItem(line));
+export const plainItem = (line: string): string | null =>
+  isPlainRow(line) ? line : (plainKey(line)?.item ?? null);

@@ -111,7 +111,7 @@ export type StateRecord =
 
 /**
  * Reads one line of a snapshot.
- * @param isSound its text alone shows that it is as it should be: then its schema is not asked
+ * @param isSound it is a row, and its text alone shows that it is as it should be: then its schema is not asked
  * @throws NewerSnapshotError, StateError
  */
 export function parseRecord(line: string, isSound = false): StateRecord {
@@ -121,7 +121,7 @@ export function parseRecord(line: string, isSound = false): StateRecord {
     return { kind, value: checked(header, kind, value) };
   }
   if (kind === 'session') return { kind, value: checked(session, kind, value) };
-  if (kind === 'key') return { kind, value: isSound ? (value as KeyRecord) : checked(key, kind, value) };
+  if (kind === 'key') return { kind, value: checked(key, kind, value) };
   if (kind === 'segment') {
     const { archive, bytes, ...rest } = checked(segment, kind, value);
     return { kind, archive, segment: { ...rest, bytes: Buffer.from(bytes, 'base64') } };

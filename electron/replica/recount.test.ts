@@ -6,7 +6,7 @@ import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
 import { Machine } from './machine.ts';
-import { isPlainRow, plainItem } from './plain-lines.ts';
+import { isPlainRow, plainItem, plainKey } from './plain-lines.ts';
 import { parseRecord } from './records.ts';
 import { type KnownSegments, Recount } from './recount.ts';
 import { rowItem } from './row-digest.ts';
@@ -38,7 +38,8 @@ describe('a line that is plain', () => {
             seen[item === null ? 'other' : 'plain'] += 1;
             if (item !== null) expect(rowItem(record.change.table, record.change.entity)).toBe(item);
           } else if (record.kind === 'key') {
-            if (item !== null) expect(keyItem(record.value)).toBe(item);
+            const { key, age } = record.value;
+            if (item !== null) expect(plainKey(line)).toEqual({ key, age, item: keyItem(record.value) });
           } else expect(item).toBeNull();
         }
       }),
