@@ -119,11 +119,6 @@ export class Draft {
       if (productKey(filament) === product) yield filament;
   }
 
-  *spoolsOf(filament: Id): Generator<Entities['spools']> {
-    yield* this.#those('spools', this.#state.index.spoolsOf(filament));
-    for (const spool of this.#added('spools')) if (spool.filament === filament) yield spool;
-  }
-
   /** The queued and running jobs, in no order. */
   *openJobs(): Generator<Entities['jobs']> {
     const changed = this.#of('jobs');

@@ -26,8 +26,8 @@ export class FreeGrams {
   readonly #materials = new Map<string, Sums>();
 
   /**
-   * @param base what the sums were before: a draft has its own on top of the shop's. The shop's own are given its table of
-   *   filaments, which takes each change after they have.
+   * @param base what the sums were before: a draft has its own on top of the shop's. For the shop's own, its table of
+   *   filaments: `take` has to be called before that is changed.
    */
   constructor(base: FreeGrams | ReadonlyMap<Id, Called>) {
     this.#base = base;

@@ -60,7 +60,6 @@ class Finished {
 /** Those that lead to ids. */
 export class IdIndexes implements Omit<Indexes, 'free'> {
   readonly #products = new Products();
-  readonly #spools = new Groups();
   readonly #prints = new Groups();
   /** Prints under way, by the spool that they take from. */
   readonly #running = new Groups();
@@ -69,9 +68,6 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
 
   filamentsLike(product: string): Iterable<Id> {
     return this.#products.of(product);
-  }
-  spoolsOf(filament: Id): Iterable<Id> {
-    return this.#spools.of(filament);
   }
   printsOf(job: Id): Iterable<Id> {
     return this.#prints.of(job);
@@ -94,9 +90,6 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
     switch (table) {
       case 'filaments':
         this.#products.take(id, before as Filament | undefined, entity);
-        return;
-      case 'spools':
-        this.#spools.move(id, (before as Entities['spools'] | undefined)?.filament, entity?.filament);
         return;
       case 'prints':
         this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
@@ -121,7 +114,7 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
 export class ShopIndexes extends IdIndexes implements Indexes {
   readonly free: FreeGrams;
 
-  /** @param filaments the shop's table, which takes each change after the indexes have */
+  /** @param filaments the shop's table: `take` has to be called before that is changed */
   constructor(filaments: ReadonlyMap<Id, Filament>) {
     super();
     this.free = new FreeGrams(filaments);

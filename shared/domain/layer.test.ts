@@ -22,7 +22,6 @@ const text = (shop: State) =>
 const found = ({ index, ...shop }: State) => ({
   open: [...index.openJobs()].sort(),
   finished: [index.finished(), index.oldestFinished(index.finished())],
-  spools: [...shop.filaments.keys()].sort().map((id) => [...index.spoolsOf(id)].sort()),
   running: [...shop.spools.keys()].sort().map((id) => [...index.runningFrom(id)].sort()),
   prints: [...shop.jobs.keys()].sort().map((id) => [...index.printsOf(id)].sort()),
   free: [...shop.filaments.values()]

@@ -63,9 +63,6 @@ class LayeredIndexes implements Indexes {
   filamentsLike(product: string): Iterable<Id> {
     return this.#both('filaments', (index) => index.filamentsLike(product));
   }
-  spoolsOf(filament: Id): Iterable<Id> {
-    return this.#both('spools', (index) => index.spoolsOf(filament));
-  }
   openJobs(): Iterable<Id> {
     return this.#both('jobs', (index) => index.openJobs());
   }

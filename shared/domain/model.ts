@@ -242,7 +242,6 @@ export type Indexes = Readonly<{
   free: FreeGrams;
   /** @param product its key (`productKey`) */
   filamentsLike: (product: string) => Iterable<Id>;
-  spoolsOf: (filament: Id) => Iterable<Id>;
   openJobs: () => Iterable<Id>;
   /** How many jobs of the tables are over, and the first so many that were. */
   finished: () => number;

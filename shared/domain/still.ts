@@ -28,7 +28,6 @@ export class Still extends LayeredTables implements State {
     this.index = {
       free: this.#free,
       filamentsLike: (product) => index.filamentsLike(product),
-      spoolsOf: (filament) => index.spoolsOf(filament),
       openJobs: () => index.openJobs(),
       finished: () => index.finished(),
       oldestFinished: (count) => index.oldestFinished(count),
