@@ -9,7 +9,7 @@ const LIMBS = 8;
 const LIMB = 2 ** 32;
 
 /** Items that wait to be hashed at most: what the sum costs whoever asks for it, some 4 ms. */
-const WAITING = 2_048;
+export const WAITING = 2_048;
 
 export class HashSum {
   readonly #limbs = new Uint32Array(LIMBS);
@@ -42,7 +42,7 @@ export const hashOf = (text: string | Uint8Array): string => hash('sha256', text
 
 /** A part of the state while the digest counts it. Whoever keeps the part is the item: every change makes several. */
 export type Item = {
-  /** `hashOf` its text, once that was counted; null at first, unless whoever adds it has the text at hand. */
+  /** `hashOf` its text, once that was counted; null at first. */
   hash: string | null;
   /** Where it waits to be hashed: the digest's to say. */
   place: number;
@@ -77,7 +77,6 @@ export class Digest implements Items {
   }
 
   add(item: Item): void {
-    if (item.hash !== null) return this.sum.add(item.hash);
     item.place = (this.#oldest + this.#taken++) % this.#waiting.length;
     this.#waiting[item.place] = item;
     if (this.#taken > this.#mostWaiting) this.#countOldest();

@@ -108,7 +108,7 @@ export function decodeEnvelope(data: string, version: number): Envelope | null {
   return envelopeOf(decodeJson(data), version);
 }
 
-/** `decodeEnvelope` in steps: a batch may have a thousand commands, and each is one. */
+/** `decodeEnvelope` in steps: a batch may have a thousand commands, and each is a step. */
 export function* decodeEnvelopeInSteps(data: string, version: number): Generator<undefined, Envelope | null> {
   const value = decodeJson(data);
   refuseNewer(value);

@@ -18,7 +18,7 @@ export type KeyRecord = Readonly<{ key: string; command: string; age: number; an
 /** A key as the digest counts it. */
 export const keyItem = (record: KeyRecord): string => written(record).text();
 
-/** A key of which that text, `item`, is at hand. */
+/** A key with its `keyItem`. */
 export type WrittenKey = Readonly<{ key: string; age: number; item: string }>;
 
 const written = ({ key, command, age, answer }: KeyRecord) =>

@@ -269,6 +269,7 @@ export class Machine {
     return filings;
   }
 
+  /** @param changes one a row at most, as a draft has them */
   #commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
     for (const change of changes) this.#rows.take(change);
     this.#tables.commit(changes, filings);
@@ -363,6 +364,7 @@ export class Machine {
         return this.#keys.restore(record.value);
       case 'row':
         if (!isPlain) return this.#commit([record.change]);
+        // The line is `rowItem` of its row, by which that is taken out again.
         this.#digest.sum.add(hashOf(line));
         return this.#tables.commit([record.change]);
       case 'segment':

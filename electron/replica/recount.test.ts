@@ -33,7 +33,7 @@ describe('a line that is plain', () => {
         for (const line of recordsOf(bodiesOf(commands)).slice(1)) {
           const item = plainItem(line);
           const record = parseRecord(line, false);
-          expect(parseRecord(line, item !== null)).toEqual(record);
+          expect(parseRecord(line, isPlainRow(line))).toEqual(record);
           if (record.kind === 'row' && record.change.entity !== null) {
             seen[item === null ? 'other' : 'plain'] += 1;
             if (item !== null) expect(rowItem(record.change.table, record.change.entity)).toBe(item);

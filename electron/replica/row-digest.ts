@@ -1,13 +1,13 @@
 /** Takes rows into the digest and out of it. */
 import type { Change, Entities, Shop, TableName } from '../../shared/domain/model.ts';
-import { type Digest, hashOf, type Item } from './digest.ts';
+import { type Digest, hashOf, type Item, WAITING } from './digest.ts';
 import { jsonBytes } from './json-bytes.ts';
 
 /**
- * Of a table's rows at least so many are kept as they went into the digest, the newest: to take one of them out again costs no
- * hash. More than wait in the digest, which have to be found.
+ * Of each table at least so many of the rows that were changed last are kept as they went into the digest. Any other is hashed
+ * anew to take it out, which is right only for one that was counted: so no fewer are kept than may wait there.
  */
-const KEPT = 16_384;
+const KEPT = 8 * WAITING;
 
 class Row implements Item {
   hash: string | null = null;
@@ -33,15 +33,16 @@ export class RowDigest {
   readonly #most: number;
   readonly #kept: Partial<Record<TableName, Kept>> = {};
 
-  /** @param shop whose rows the digest holds; it takes each change after this has @param kept no fewer than wait in the digest */
+  /** @param shop whose rows the digest holds @param kept see `KEPT` */
   constructor(digest: Digest, shop: Shop, kept = KEPT) {
     this.#digest = digest;
     this.#shop = shop;
     this.#most = kept;
   }
 
+  /** To be called before the shop has the change, and after it has the one before to the same row. */
   take({ table, id, entity }: Change): void {
-    const kept = (this.#kept[table] ??= { newer: new Map(), older: new Map() });
+    const kept = (this.#kept[table] ??= { newer: new Map<string, Row>(), older: new Map<string, Row>() });
     this.#remove(table, id, kept.newer.get(id) ?? kept.older.get(id));
     kept.older.delete(id);
     if (entity === null) return void kept.newer.delete(id);
