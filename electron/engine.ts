@@ -12,6 +12,8 @@ import type { Workstation } from './workstation-interface.ts';
 
 /** All of it is collected when 40 % have come on top of what was left the last time; V8 alone lets it double, or more. */
 setFlagsFromString('--heap-growing-percent=40');
+/** Modules that are being loaded make much that stays: not a reason for more room for what does not. */
+setFlagsFromString('--semi-space-growth-factor=1');
 
 // eslint-disable-next-line @typescript-eslint/no-deprecated -- Node 20 has no other way into `require`
 const { extensions } = createRequire(import.meta.url);
@@ -23,6 +25,8 @@ extensions['.part.cjs'] = (module, file) => void toKeep.push(runCached(module, f
 export function hasStarted(workstation: Pick<Workstation, 'watch'>): void {
   delete extensions['.part.cjs'];
   for (const keep of toKeep.splice(0)) keep();
+  // New objects get more room where many come, as V8 does by itself.
+  setFlagsFromString('--semi-space-growth-factor=2');
   // What is called often is compiled for speed after a thirteenth of the calls that V8 waits for. A shop has few changes a
   // minute: with V8's own patience its workstations would run the slow code for days. The V8 of later Nodes knows no such flag.
   if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=10000');
