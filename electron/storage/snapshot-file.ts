@@ -144,26 +144,22 @@ async function* lines(path: string): AsyncGenerator<Piece> {
   const handle = await open(path, 'r');
   try {
     /** What may be the last line, and what may go on. */
-    let held: Buffer[] = [];
-    let length = 0;
+    let held = Buffer.alloc(0);
     for (;;) {
-      const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, null);
+      // A long line is copied with every read, so reads grow with it.
+      const room = Math.max(READ_BYTES, held.length);
+      const buffer = Buffer.allocUnsafe(held.length + room);
+      const { bytesRead } = await handle.read(buffer, held.copy(buffer), room, null);
       if (bytesRead === 0) break;
-      const read = buffer.subarray(0, bytesRead);
-      held.push(read);
-      length += bytesRead;
-      if (length > MAX_LINE_BYTES) throw damaged(path, trouble('endlessLine'));
-      if (!read.includes(NEWLINE)) continue;
-      const there = Buffer.concat(held);
-      const last = there.subarray(0, there.lastIndexOf(NEWLINE)).lastIndexOf(NEWLINE) + 1;
+      const there = buffer.subarray(0, held.length + bytesRead);
+      const last = there.subarray(0, Math.max(0, there.lastIndexOf(NEWLINE))).lastIndexOf(NEWLINE) + 1;
       if (last > 0) yield { bytes: there.subarray(0, last), isLast: false };
-      held = [there.subarray(last)];
-      length = there.length - last;
+      held = there.subarray(last);
+      if (held.length > MAX_LINE_BYTES) throw damaged(path, trouble('endlessLine'));
     }
-    const last = Buffer.concat(held);
-    if (last.length === 0) return;
-    if (last.at(-1) !== NEWLINE) throw damaged(path, trouble('incomplete'));
-    yield { bytes: last.subarray(0, -1), isLast: true };
+    if (held.length === 0) return;
+    if (held.at(-1) !== NEWLINE) throw damaged(path, trouble('incomplete'));
+    yield { bytes: held.subarray(0, -1), isLast: true };
   } finally {
     await handle.close();
   }
