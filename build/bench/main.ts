@@ -14,6 +14,7 @@ import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
 import type { Part, Result } from './part.ts';
+import { rest } from './rest.ts';
 import { size } from './size.ts';
 import { soak } from './soak.ts';
 import { throughput } from './throughput.ts';
@@ -30,6 +31,7 @@ const PARTS: readonly Part[] = [
   size,
   loop,
   million,
+  rest,
   soak,
 ];
 

@@ -1,5 +1,5 @@
 /** A real workstation on a computer of a network of the test's own, asked over REST on that computer itself. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { z } from 'zod';
 import type { Health } from '../../shared/contract/health.ts';
 import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
@@ -7,9 +7,10 @@ import { type Action, Managed } from '../../shared/contract/membership.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Host } from '../discovery/testing/namespaces.ts';
 import { NODE_FLAGS } from '../node-flags.ts';
+import { DIST } from './run-entry.ts';
 import type { RunningProcess } from './running-process.ts';
 
-const ENTRY = fileURLToPath(new URL('../../dist/node/headless.js', import.meta.url));
+const ENTRY = join(DIST, 'node', 'headless.js');
 /** How REST says no (RFC 9457). */
 const Problem = z.object({ code: z.string().default('badRequest'), detail: z.string() });
 const PATH = '/api/v2/membership';
