@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
+import { NODE_FLAGS } from './node-flags.ts';
 import { DIST } from './testing/run-entry.ts';
 import { startShop } from './testing/shop-processes.ts';
 
@@ -46,6 +47,28 @@ it('a start takes what the one before compiled', async () => {
   expect(before).not.toEqual([]);
   // What V8 does not take is written anew.
   expect(await written()).toEqual(before);
+});
+
+/** Says which of Node's own modules were compiled from their text. */
+const COMPILED = `
+  const { internalBinding } = require('internal/test/binding');
+  console.log([...internalBinding('builtins').getCacheUsage().compiledWithoutCache].join('\\n'));
+`;
+
+it('a start takes the modules of Node as Node has compiled them', async () => {
+  const directory = join(DIST, 'node');
+  const text = await readFile(join(directory, 'headless.js'), 'utf8');
+  const parts = Array.from(text.matchAll(/require\("\.\/(.+?)"/g), ([, name = '']) => join(directory, name));
+  const compiledFor = async (modules: readonly string[]) => {
+    const required = modules.flatMap((name) => ['--require', name]);
+    const args = [...NODE_FLAGS, '--expose-internals', ...required, '--eval', COMPILED];
+    return (await run(process.execPath, args)).stdout.trim().split('\n');
+  };
+  // What it takes to get at the flags, and what is only another name for a global.
+  const unavoidable = await compiledFor(['node:v8', 'node:vm', 'node:module', 'node:process']);
+  const compiled = await compiledFor(parts);
+  expect(parts.length).toBeGreaterThan(1);
+  expect(compiled.filter((name) => !unavoidable.includes(name))).toEqual([]);
 });
 
 it('V8 knows every flag that it is given', async () => {
