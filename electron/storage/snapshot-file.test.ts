@@ -1,4 +1,4 @@
-import { appendFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -6,6 +6,8 @@ import { createSnapshotFile, DamagedSnapshotError, readSnapshotFile } from './sn
 import { emptyDirectory, meta } from './storage.fixture.ts';
 
 const KB = 1024;
+/** What is read first. */
+const READ_BYTES = 128 * KB;
 const nothing = () => Promise.resolve();
 
 async function write(path: string, records: readonly string[]): Promise<void> {
@@ -20,9 +22,9 @@ async function read(path: string): Promise<readonly string[]> {
   return records;
 }
 
-it('gives back records of any length, wherever a read ends in them', async () => {
+it('gives back records of any length', async () => {
   const path = join(await emptyDirectory(), 'snapshot');
-  const length = fc.oneof(fc.nat(3), fc.integer({ min: 127 * KB, max: 128 * KB }), fc.nat(600 * KB));
+  const length = fc.oneof(fc.nat(3), fc.nat(600 * KB));
   const record = fc.tuple(fc.constantFrom('a', 'ü'), length).map(([letter, times]) => letter.repeat(times));
   await fc.assert(
     fc.asyncProperty(fc.array(record, { maxLength: 6 }), async (records) => {
@@ -32,10 +34,23 @@ it('gives back records of any length, wherever a read ends in them', async () =>
   );
 });
 
-it('gives up a line that does not end', async () => {
+it.each([-2, -1, 0, 1, 2])(
+  'gives back a record that ends %i bytes from the end of a read',
+  async (offset) => {
+    const path = join(await emptyDirectory(), 'snapshot');
+    await write(path, []);
+    const header = (await readFile(path)).indexOf('\n') + 1;
+    const first = 'a'.repeat(READ_BYTES - header - 1 + offset);
+    for (const records of [[first], [first, '', 'b']]) {
+      await write(path, records);
+      expect(await read(path)).toEqual(records);
+    }
+  },
+);
+
+it('gives up a line that is longer than any of ours', async () => {
   const path = join(await emptyDirectory(), 'snapshot');
-  await write(path, []);
-  await appendFile(path, Buffer.alloc(17 * KB * KB, 'x'));
+  await write(path, ['x'.repeat(17 * KB * KB), 'and more']);
   await expect(read(path)).rejects.toThrow(DamagedSnapshotError);
   await expect(read(path)).rejects.toThrow(/a line without an end/);
 });

@@ -146,16 +146,17 @@ async function* lines(path: string): AsyncGenerator<Piece> {
     /** What may be the last line, and what may go on. */
     let held = Buffer.alloc(0);
     for (;;) {
-      // A long line is copied with every read, so reads grow with it.
-      const room = Math.max(READ_BYTES, held.length);
+      // A long line is copied for every read, so reads grow a little with it.
+      const room = READ_BYTES + Math.floor(held.length / 8);
       const buffer = Buffer.allocUnsafe(held.length + room);
-      const { bytesRead } = await handle.read(buffer, held.copy(buffer), room, null);
+      held.copy(buffer);
+      const { bytesRead } = await handle.read(buffer, held.length, room, null);
       if (bytesRead === 0) break;
       const there = buffer.subarray(0, held.length + bytesRead);
-      const last = there.subarray(0, Math.max(0, there.lastIndexOf(NEWLINE))).lastIndexOf(NEWLINE) + 1;
+      if (there.length > MAX_LINE_BYTES) throw damaged(path, trouble('endlessLine'));
+      const last = there.subarray(0, there.lastIndexOf(NEWLINE)).lastIndexOf(NEWLINE) + 1;
       if (last > 0) yield { bytes: there.subarray(0, last), isLast: false };
       held = there.subarray(last);
-      if (held.length > MAX_LINE_BYTES) throw damaged(path, trouble('endlessLine'));
     }
     if (held.length === 0) return;
     if (held.at(-1) !== NEWLINE) throw damaged(path, trouble('incomplete'));
