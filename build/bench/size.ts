@@ -1,10 +1,10 @@
 /** What the number of workstations costs: at rest, and the leader for each change. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { atRest } from './lan/at-rest.ts';
 import type { LanShop } from './lan/lan-shop.ts';
 import { onLan } from './lan/on-lan.ts';
 import { during, type Stretch } from './lan/stretch.ts';
 import type { Figure, Part, Result } from './part.ts';
-import { atRest } from './rest.ts';
 import { figureOf } from './spread.ts';
 
 const SIZES = [1, 3, 30] as const;
