@@ -35,8 +35,13 @@ export const forNode = (input: Record<string, string>, emptyOutDir: boolean): Us
         strict: true,
         entryFileNames: '[name].js',
         chunkFileNames: '[name]-[hash].part.cjs',
-        // By itself, or it would be run after the packages that it is there to go before.
-        codeSplitting: { groups: [{ name: 'engine', test: /electron\/engine\.ts/ }] },
+        // Each by itself, or it would be run after the modules that it is there to go before.
+        codeSplitting: {
+          groups: [
+            { name: 'built-in', test: /electron\/built-in\.ts/ },
+            { name: 'engine', test: /electron\/engine\.ts/ },
+          ],
+        },
       },
     },
   },

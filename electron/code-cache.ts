@@ -3,6 +3,7 @@
  * same from version 22 on (`module.enableCompileCache`). Nothing depends on it: what is missing, damaged, or of another text or
  * another V8 is made anew, and where nothing can be written every start compiles.
  */
+import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire, wrap } from 'node:module';
 import { dirname } from 'node:path';
@@ -11,11 +12,7 @@ import { Script } from 'node:vm';
 const SEAL_BYTES = 32;
 const cacheOf = (file: string) => `${file}.cache`;
 /** V8 looks at no more than the length of the text, and runs whatever it is given. */
-function sealOf(text: Buffer, code: Buffer): Buffer {
-  // An import would come before `loadBuiltIn`.
-  const { createHash } = process.getBuiltinModule('node:crypto');
-  return createHash('sha256').update(text).update(code).digest();
-}
+const sealOf = (text: Buffer, code: Buffer) => createHash('sha256').update(text).update(code).digest();
 
 /**
  * Runs a CommonJS file as `require` would.

@@ -49,6 +49,34 @@ it('a start takes what the one before compiled', async () => {
   expect(await written()).toEqual(before);
 });
 
+/** What `headless` consists of, in the order in which it is loaded. */
+async function partsOfHeadless(): Promise<readonly string[]> {
+  const directory = join(DIST, 'node');
+  const text = await readFile(join(directory, 'headless.js'), 'utf8');
+  return Array.from(text.matchAll(/require\("\.\/(.+?)"/g), ([, name = '']) => join(directory, name));
+}
+
+/** What a script prints in a Node that is started as a workstation's is, and has loaded those modules. */
+async function saidAfter(modules: readonly string[], script: string): Promise<string> {
+  const required = modules.flatMap((name) => ['--require', name]);
+  const args = [...NODE_FLAGS, '--expose-internals', ...required, '--eval', script];
+  return (await run(process.execPath, args)).stdout.trim();
+}
+
+/** Says how many MB new objects have at first, and once many of them have stayed. V8 keeps that room twice. */
+const ROOM = `
+  const v8 = require('node:v8');
+  const room = () => v8.getHeapSpaceStatistics().find((one) => one.space_name === 'new_space').space_size / 2 ** 21;
+  const first = room();
+  v8.setFlagsFromString('--semi-space-growth-factor=2');
+  const kept = Array.from({ length: 2_000_000 }, (_, n) => ({ n }));
+  console.log(first, room());
+`;
+
+it('new objects have the room that Node was told, although those flags are taken back', async () => {
+  expect(await saidAfter(await partsOfHeadless(), ROOM)).toBe('4 8');
+});
+
 /** Says which of Node's own modules were compiled from their text. */
 const COMPILED = `
   const { internalBinding } = require('internal/test/binding');
@@ -56,16 +84,10 @@ const COMPILED = `
 `;
 
 it('a start takes the modules of Node as Node has compiled them', async () => {
-  const directory = join(DIST, 'node');
-  const text = await readFile(join(directory, 'headless.js'), 'utf8');
-  const parts = Array.from(text.matchAll(/require\("\.\/(.+?)"/g), ([, name = '']) => join(directory, name));
-  const compiledFor = async (modules: readonly string[]) => {
-    const required = modules.flatMap((name) => ['--require', name]);
-    const args = [...NODE_FLAGS, '--expose-internals', ...required, '--eval', COMPILED];
-    return (await run(process.execPath, args)).stdout.trim().split('\n');
-  };
+  const parts = await partsOfHeadless();
+  const compiledFor = async (modules: readonly string[]) => (await saidAfter(modules, COMPILED)).split('\n');
   // What it takes to get at the flags, and what is only another name for a global.
-  const unavoidable = await compiledFor(['node:v8', 'node:vm', 'node:module', 'node:process']);
+  const unavoidable = await compiledFor(['node:v8', 'node:module', 'node:process']);
   const compiled = await compiledFor(parts);
   expect(parts.length).toBeGreaterThan(1);
   expect(compiled.filter((name) => !unavoidable.includes(name))).toEqual([]);

@@ -4,14 +4,13 @@
  * V8 reads its flags whenever it comes by what they are for, so they count from then on. What they save and
  * what they cost stands in docs/performance.md.
  */
+import './built-in.ts';
 import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
-import { loadBuiltIn } from './built-in.ts';
 import { runCached } from './code-cache.ts';
 import { shrinkAfterWork } from './shrinking.ts';
 import type { Workstation } from './workstation-interface.ts';
 
-loadBuiltIn();
 /** All of it is collected when 40 % have come on top of what was left the last time; V8 alone lets it double, or more. */
 setFlagsFromString('--heap-growing-percent=40');
 /** Modules that are being loaded make much that stays: not a reason for more room for what does not. */

@@ -1,6 +1,7 @@
 /**
  * What Node is started with for a workstation without a window: unlike those in `engine.ts`, these cannot be set once it runs.
  * They keep the pauses of garbage collection short and few (docs/performance.md); nothing else depends on them.
+ * Those that are V8's are named in `built-in.ts` once more.
  */
 export const NODE_FLAGS = [
   // As many threads for V8 as there are cores to spare. Node's four take the event loop's core where there are two.

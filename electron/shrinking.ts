@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 
 /** So long after the last work … */
@@ -35,8 +36,6 @@ export function shrinkAfterWork(busyShare: () => number = eventLoopShare()): () 
 }
 
 function eventLoopShare(): () => number {
-  // An import would come before `loadBuiltIn`.
-  const { performance } = process.getBuiltinModule('node:perf_hooks');
   let last = performance.eventLoopUtilization();
   return () => {
     const before = last;

@@ -21,8 +21,8 @@ export const Operator = z.string().max(80);
 const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64), session: SessionId });
 
 /**
- * What a session may ask of the state machine: a change of the records, or of who belongs. Those are rare: lazy, so that they
- * are not compiled with the envelope, which every start waits for.
+ * What a session may ask of the state machine: a change of the records, or of who belongs. The latter are rare: lazy, so that
+ * they are not compiled with the envelope, which every start waits for.
  */
 export const LogCommand = z.union([CompiledCommand, z.lazy(() => RosterCommand)]);
 export type LogCommand = z.output<typeof LogCommand>;
