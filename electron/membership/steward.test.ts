@@ -83,7 +83,6 @@ function view(configuration: Configuration): CoreView {
     committedInTerm: true,
     transferringTo: null,
     damaged: false,
-    calmTicks: 1,
     progress: new Map(members.map((id) => [id, progress()])),
   };
 }

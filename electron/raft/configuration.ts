@@ -20,8 +20,7 @@ export function isJoint({ outgoing }: Configuration): boolean {
 
 /** Whether nobody but this one votes. */
 export function isSoleVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
-  const isIt = (voter: NodeId) => voter === id;
-  return voters.length > 0 && voters.every(isIt) && outgoing.every(isIt);
+  return areAll(voters, id) && (outgoing.length === 0 || areAll(outgoing, id));
 }
 
 /** All voters, each once. */
@@ -51,6 +50,8 @@ export function quorumIndex({ voters, outgoing }: Configuration, held: (id: Node
 export function sameIds(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((id) => b.includes(id));
 }
+
+const areAll = (ids: readonly NodeId[], id: NodeId) => ids[0] === id && ids.every((one) => one === id);
 
 function isMajority(voters: readonly NodeId[], agrees: (id: NodeId) => boolean): boolean {
   return voters.filter(agrees).length > voters.length / 2;

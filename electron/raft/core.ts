@@ -54,7 +54,11 @@ export { InvariantError } from './invariant.ts';
  */
 export function createCore(options: CoreOptions): Core {
   const server = createServer(options);
-  return { step: (input) => step(server, input), view: () => view(server, calmTicks(server)) };
+  return {
+    step: (input) => step(server, input),
+    view: () => view(server),
+    calmTicks: () => calmTicks(server),
+  };
 }
 
 function step(server: Server, input: Input): readonly Effect[] {

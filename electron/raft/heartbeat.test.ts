@@ -54,7 +54,7 @@ describe('a heartbeat', () => {
     cluster.settle();
     const together = new Set<number>();
     for (let n = 0; n < 100; n++) {
-      const { calmTicks } = cluster.node('n1').view;
+      const { calmTicks } = cluster.node('n1');
       together.add(calmTicks);
       for (let left = calmTicks; left > 0; left--) {
         const before = heartbeats(cluster).length;

@@ -90,8 +90,11 @@ export function sendHeartbeats(server: Server, leading: Leading, learners: Learn
 
 function hasBusyLearner(server: Server, { peers }: Leading): boolean {
   const known = configuration(server);
-  for (const [id, peer] of peers) if (!isAtRest(server, peer) && !isVoter(known, id)) return true;
-  return false;
+  let isBusy = false;
+  peers.forEach((peer, id) => {
+    isBusy ||= !isAtRest(server, peer) && !isVoter(known, id);
+  });
+  return isBusy;
 }
 
 /**

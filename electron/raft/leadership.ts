@@ -42,11 +42,12 @@ export function becomeLeader(server: Server): void {
 export function tickLeader(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
-  for (const [id, peer] of leading.peers) {
+  // Fifty times a second: a loop over the entries would make a pair of each, and that is most of the garbage of a shop at rest.
+  leading.peers.forEach((peer, id) => {
     peer.silentTicks += 1;
     peer.waitedTicks += 1;
     tickTransfer(server, id, peer);
-  }
+  });
   if (!hearsQuorum(server, leading)) return becomeFollower(server, server.term, null);
   tickHandover(leading);
   tickStalledDisk(server, leading);

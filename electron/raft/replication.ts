@@ -90,16 +90,16 @@ function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }:
  * does. Voters are told with every tick what is committed, where nothing brought it along.
  */
 export function replicateRest(server: Server, leading: Leading): void {
-  const peers = [...leading.peers.values()];
   leading.batchElapsed += 1;
   const ticks = Math.min(configuration(server).learners.length / LEARNERS_A_TICK, MAX_BATCH_TICKS);
   if (leading.batchElapsed >= ticks) {
     leading.batchElapsed = 0;
-    for (const peer of peers) peer.turns = 0;
+    for (const peer of leading.peers.values()) peer.turns = 0;
   }
-  const isOwed = ({ state, next }: PeerProgress) => state === 'replicate' && next <= server.log.lastIndex;
-  if (peers.some((peer) => isOwed(peer) || isOwedCommit(server, peer)))
-    replicate(server, leading, 'with a tick');
+  for (const peer of leading.peers.values()) {
+    const isOwedEntries = peer.state === 'replicate' && peer.next <= server.log.lastIndex;
+    if (isOwedEntries || isOwedCommit(server, peer)) return replicate(server, leading, 'with a tick');
+  }
 }
 
 /** Nobody counts on a learner's disk but a leader that votes alone. */

@@ -208,8 +208,7 @@ export function truncateLog(server: Server, from: Index): void {
   server.durability.truncatedFrom(from);
 }
 
-/** @param calmTicks as `heartbeat.ts` has it */
-export function view(server: Server, calmTicks: number): CoreView {
+export function view(server: Server): CoreView {
   const { log } = server;
   const progress = new Map<NodeId, Progress>();
   for (const [id, { state, match, next, silentTicks }] of server.leading?.peers ?? [])
@@ -232,7 +231,6 @@ export function view(server: Server, calmTicks: number): CoreView {
     committedInTerm: server.leading !== null && hasCommittedInTerm(server),
     transferringTo: server.leading?.handover?.to ?? null,
     damaged: server.damagedIn !== null,
-    calmTicks,
     progress,
   };
 }

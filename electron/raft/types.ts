@@ -289,11 +289,14 @@ export type CoreView = Readonly<{
   /** To whom this leader is handing over. */
   transferringTo: NodeId | null;
   damaged: boolean;
-  /** So many ticks may pass at once, since nothing is due here sooner: it leads, or heard of its leader lately. 1: none may. */
-  calmTicks: number;
   /** Filled on the leader only. */
   progress: ReadonlyMap<NodeId, Progress>;
 }>;
 
 /** The core: deterministic given its options and inputs. Effects are to be carried out in order. */
-export type Core = Readonly<{ step: (input: Input) => readonly Effect[]; view: () => CoreView }>;
+export type Core = Readonly<{
+  step: (input: Input) => readonly Effect[];
+  view: () => CoreView;
+  /** So many ticks may pass at once, since nothing is due here sooner: it leads, or heard of its leader lately. 1: none may. */
+  calmTicks: () => number;
+}>;

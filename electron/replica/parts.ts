@@ -59,8 +59,9 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
   const { timing = defaultTiming, clock = systemClock, meters = NO_METERS } = options;
   const { leadership, dropped, failed } = whole;
   const now = () => clock.monotonic();
+  const core = createCore(coreOptions(options, timing));
   const driver = new Driver(
-    createCore(coreOptions(options, timing)),
+    core,
     (effect) => carryOut(parts, effect),
     failed,
     (input) => {
@@ -74,8 +75,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     clock,
     ...{ tick: timing.tick, silence: timing.election - timing.heartbeat },
     // Who waits for an answer is given up on time, and for a disk that hangs only so long.
-    calm: () =>
-      outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? driver.view().calmTicks : 1,
+    calm: () => (outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? core.calmTicks() : 1),
     work: whole.tick,
     rest: () => state.rest(),
     late: (ms) => meters.late(ms),

@@ -56,6 +56,9 @@ export class SimNode {
   get before(): CoreView {
     return this.#before;
   }
+  get calmTicks(): number {
+    return this.#core?.calmTicks() ?? 1;
+  }
   get leads(): boolean {
     return this.up && this.#view.role === 'leader';
   }
