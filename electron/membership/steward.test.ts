@@ -24,6 +24,8 @@ class Shop {
   readonly known = new Map<string, number>();
   readonly raised: number[] = [];
   presence = EMPTY_PRESENCE;
+  /** Goes up with every look that the steward takes. */
+  asked = 0;
   readonly steward: Steward;
   #online: readonly string[];
 
@@ -32,15 +34,19 @@ class Shop {
     this.#online = ids.filter((id) => id !== 'A');
     const learning = Array.from(learners);
     const configuration = { voters: Array.from(voters), outgoing: [], learners: learning };
+    const roster = { ...EMPTY_ROSTER, members: ids.map(row) };
     this.steward = new Steward({
       self: 'A',
       view: () => view(configuration),
-      roster: () => ({ ...EMPTY_ROSTER, members: ids.map(row), presence: this.presence }),
+      roster: () => (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
       connected: () => new Set(this.#online),
       damaged: (peer) => this.damaged.has(peer),
       reconfigure: (change) => void this.changes.push(change),
       handOver: (to) => void this.handedOver.push(to),
-      versions: () => ({ inForce: this.inForce, known: this.known, age: 0 }),
+      versions: () => {
+        this.asked += 1;
+        return { inForce: this.inForce, known: this.known, age: 0 };
+      },
       raise: (to) => void this.raised.push(to),
       sample: (online) => void this.samples.push([...online].sort().join('')),
       now: () => this.now,
@@ -95,6 +101,29 @@ describe('The leader', () => {
     expect(shop.voters).toBe('');
     shop.pass(2_000);
     expect(shop.voters).toBe('ABD');
+  });
+
+  it('looks rarely once nothing has happened for a while', () => {
+    const shop = new Shop('ABC', 'DE');
+    const askedIn = (ms: number) => {
+      shop.asked = 0;
+      shop.pass(ms);
+      return shop.asked;
+    };
+    const atFirst = askedIn(20_000);
+    shop.pass(60_000);
+    expect(askedIn(20_000)).toBe(atFirst / 20);
+  });
+
+  it('is as quick as ever when something happens after a long rest', () => {
+    const [silent, quitting] = [new Shop('ABC', 'DE'), new Shop('ABC', 'DE')];
+    for (const shop of [silent, quitting]) shop.pass(601_000);
+    silent.goes('C');
+    silent.pass(60_250);
+    expect(silent.voters).toBe('ABD');
+    quitting.steward.quits('C', true);
+    quitting.pass(250);
+    expect(quitting.voters).toBe('ABD');
   });
 
   it('gives no vote to one whose disk has forgotten something, however much it seems to hold', () => {

@@ -15,6 +15,8 @@ import { upgradeOf } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 
 const HOUR = 3_600_000;
+/** Where nothing has happened for a while, and nothing is waited for, the policy is asked only so often. */
+const QUIET_LOOK_MS = 5_000;
 /** Reasons kept for the screens. */
 const MAX_REASONS = 5;
 
@@ -51,6 +53,10 @@ export class Steward {
   #handedOverAt = -Infinity;
   /** The end of the log at the last look. */
   #lastIndex: Index = Infinity;
+  /** What differs once something has happened, as of the last tick. */
+  #outline: readonly unknown[] = [];
+  #happenedAt = -Infinity;
+  #lookedAt = -Infinity;
   #reasons: readonly Reason[] = [];
   #waiting: readonly Reason[] = [];
 
@@ -69,18 +75,21 @@ export class Steward {
 
   /** It says that it is about to go, or that it stays after all. */
   quits(id: NodeId, quitting: boolean): void {
+    this.#happenedAt = this.#ports.now();
     if (quitting) this.#quitting.add(id);
     else this.#quitting.delete(id);
   }
 
   /** It is there in another boot. */
   isBack(id: NodeId): void {
-    this.#quitting.delete(id);
+    this.quits(id, false);
   }
 
   /** To be called a few times a second. Returns whether `reasons` changed. */
   tick(): boolean {
     const { view, now, reconfigure, handOver } = this.#ports;
+    if (this.#watch(now()) === 'quiet' && now() - this.#lookedAt < QUIET_LOOK_MS) return false;
+    this.#lookedAt = now();
     const core = this.#sinceLastLook(view());
     this.#observe(core, now());
     const before = this.#told();
@@ -104,6 +113,19 @@ export class Steward {
       if (handOverTo !== null && this.#mayTryHandOver(now())) handOver(handOverTo);
     }
     return !sayTheSame(before, this.#told());
+  }
+
+  /** Notes whether anything happened since the last call. */
+  #watch(now: number): 'quiet' | 'eventful' {
+    const { view, roster, connected } = this.#ports;
+    const { term, role, lastIndex, commit } = view();
+    // Whoever comes is told by `isBack` or `quits`, so the number shows whoever went.
+    const outline = [term, role, lastIndex, commit, roster(), connected().size];
+    if (outline.some((part, i) => part !== this.#outline[i])) this.#happenedAt = now;
+    this.#outline = outline;
+    // By then a silent voter has been swapped.
+    const isOver = now - this.#happenedAt >= this.#rules.silent + 3 * this.#rules.grace;
+    return isOver && this.#waiting.length === 0 ? 'quiet' : 'eventful';
   }
 
   /** Who does not vote gets changes in batches: nobody is behind for lacking what came since the last look. */

@@ -52,7 +52,7 @@ export function sampled(log: PresenceLog, { hour, online, members }: PresenceSam
   return { hour, members: rows.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }
 
-/** A log changes once an hour, and who leads asks it about everybody twice a second. */
+/** A log changes once an hour, and who leads asks it about everybody up to twice a second. */
 const counted = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
 
 /** Share of the last 14 days' samples that it was in, 0 … 1; of those before a shop's first day it was in none. */
