@@ -1,6 +1,6 @@
 /** One TLS socket with frames on it: batching, a bounded backlog, and noticing that nobody is there. */
 import type { TLSSocket } from 'node:tls';
-import { encodeFrame, decodeBody, type FrameFault, FrameReader } from './frames.ts';
+import { encodeFrame, FrameDecoder, type FrameFault, FrameReader } from './frames.ts';
 import { MAX_HELLO_BYTES } from './hello.ts';
 
 export type ConnectionFault =
@@ -36,6 +36,8 @@ export type ConnectionLimits = Readonly<{
 const MUTE_TICKS = 3;
 /** A frame of its own that says nothing: shows the other side that this one lives. */
 const PING = encodeFrame(null);
+/** One for all connections. */
+const decoder = new FrameDecoder();
 
 /** `leaving`: of no use any more, but its last frame is under way. */
 type State = 'securing' | 'greeting' | 'open' | 'leaving' | 'closed';
@@ -186,7 +188,7 @@ export class Connection {
 
   /** Hands one frame on; false once nothing more is wanted. */
   #take(body: Uint8Array): boolean {
-    const decoded = decodeBody(body);
+    const decoded = decoder.decode(body);
     if (!decoded.ok) {
       this.#fail('undecodable frame');
     } else if (this.#state === 'greeting') {
