@@ -17,6 +17,8 @@ export class Sightings {
   /** By node, then by the address that it was heard from; longest known first. */
   readonly #nodes = new Map<string, Map<string, Heard>>();
   readonly #count: (reason: DropReason) => void;
+  /** Nothing expires sooner. */
+  #holdsUntil = Infinity;
 
   constructor(count: (reason: DropReason) => void) {
     this.#count = count;
@@ -39,16 +41,24 @@ export class Sightings {
       return false;
     }
     this.#nodes.set(node, hosts);
-    hosts.set(host, { announcement, until: now + Math.min(ttl, MAX_TTL_SECONDS) * 1_000 });
+    const until = now + Math.min(ttl, MAX_TTL_SECONDS) * 1_000;
+    hosts.set(host, { announcement, until });
+    this.#holdsUntil = Math.min(this.#holdsUntil, until);
     return before === undefined || !isSame(before.announcement, announcement);
   }
 
   /** Removes what has expired. @returns whether `list` changed */
   expire(now: number): boolean {
-    const expired = [...this.#nodes].flatMap(([node, hosts]) =>
-      [...hosts].filter(([, { until }]) => until <= now).map(([host]): [string, string] => [node, host]),
-    );
-    return expired.map(([node, host]) => this.#remove(node, host)).includes(true);
+    if (now < this.#holdsUntil) return false;
+    this.#holdsUntil = Infinity;
+    let hasChanged = false;
+    for (const [node, hosts] of this.#nodes) {
+      for (const [host, { until }] of hosts) {
+        if (until > now) this.#holdsUntil = Math.min(this.#holdsUntil, until);
+        else if (this.#remove(node, host)) hasChanged = true;
+      }
+    }
+    return hasChanged;
   }
 
   /** Removes a node, wherever it was heard. @returns whether `list` changed */
