@@ -96,14 +96,14 @@ describe('three that have nothing to do', () => {
       said.set(told, (said.get(told) ?? 0) + 1);
       return 'pass';
     });
-    await shop.run(10_000);
+    await shop.run(60_000);
     const { 'leader: heartbeat': heartbeats = 0, ...others } = Object.fromEntries(said);
     expect(others).toEqual({
       ...{ 'follower: heartbeatReply': heartbeats, 'leader: status': 2, 'follower: status': 4 },
     });
     // Five a second to each, and ten in the first moments.
-    expect(heartbeats / 2).toBeGreaterThanOrEqual(50);
-    expect(heartbeats / 2).toBeLessThan(60);
+    expect(heartbeats / 2).toBeGreaterThanOrEqual(300);
+    expect(heartbeats / 2).toBeLessThan(310);
   });
 });
 

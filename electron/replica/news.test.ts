@@ -10,10 +10,10 @@ describe('how a replica is', () => {
     expect(news.isDue({ applied: 1, damaged: true })).toBe(true);
   });
 
-  it('is told every twentieth time while nothing changes', () => {
+  it('is told every 120th time while nothing changes', () => {
     const news = new News();
-    const told = Array.from({ length: 41 }, () => news.isDue(at(1)));
-    expect(told.flatMap((isDue, time) => (isDue ? [time] : []))).toEqual([0, 20, 40]);
+    const told = Array.from({ length: 241 }, () => news.isDue(at(1)));
+    expect(told.flatMap((isDue, time) => (isDue ? [time] : []))).toEqual([0, 120, 240]);
   });
 
   it('is told anew once somebody came', () => {

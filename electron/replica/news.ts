@@ -1,14 +1,14 @@
 /** When peers are told how this replica is: with every change of it, and while nothing changes more rarely. */
 
-/** Of so many times that nothing is new, it is said once all the same: a clock may have been set. */
-const QUIET_TIMES = 20;
+/** Of so many times that nothing is new, it is said once all the same: it may have been lost, and clocks drift. It wakes every peer. */
+const QUIET_TIMES = 120;
 
 export class News {
   #told: string | null = null;
   #quiet = 0;
 
   /** @param now what is to be told, but for what changes by itself */
-  isDue(now: Readonly<Record<string, number | boolean>>): boolean {
+  isDue(now: object): boolean {
     const text = JSON.stringify(now);
     if (text === this.#told && ++this.#quiet < QUIET_TIMES) return false;
     this.#told = text;
@@ -16,7 +16,7 @@ export class News {
     return true;
   }
 
-  /** Somebody came who was told nothing yet. */
+  /** Somebody came who was told nothing yet, or the time that was told no longer holds. */
   forget(): void {
     this.#told = null;
   }

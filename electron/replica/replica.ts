@@ -23,6 +23,7 @@ import type { Address } from '../links/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import type { Aside } from '../membership/asides.ts';
 import type { Roster } from '../membership/roster/types.ts';
+import { ClockWatch } from './clock-watch.ts';
 import { NotApplied } from './errors.ts';
 import { type AnswerTo, encodeEnvelope, isRosterCommand, type LogInput, type Proposal } from './envelope.ts';
 import { Leadership } from './leadership.ts';
@@ -57,6 +58,7 @@ export class Replica {
   readonly #meters: Meters;
   readonly #parts: Parts;
   readonly #stamps: Stamps;
+  readonly #clockWatch: ClockWatch;
   readonly #leadership: Leadership;
   readonly #peers = new Map<NodeId, PeerStatus>();
   /** Kept when a peer goes: it does not forget what it knows. */
@@ -75,6 +77,7 @@ export class Replica {
     this.#clock = options.clock ?? systemClock;
     this.#meters = options.meters ?? NO_METERS;
     this.#stamps = new Stamps(this.#clock);
+    this.#clockWatch = new ClockWatch(this.#clock);
     this.#leadership = new Leadership(this.#clock.monotonic());
     this.#parts = assemble(options, {
       tick: (ticks) => this.#tick(ticks),
@@ -288,7 +291,8 @@ export class Replica {
     }
   }
 
-  #heardStatus(from: NodeId, { applied, last, damaged, rules, wall }: Of<'status'>): void {
+  #heardStatus(from: NodeId, { applied, last, damaged, rules, wall, asks }: Of<'status'>): void {
+    if (asks === true) this.#options.links.send(from, this.#statusMessage());
     const clockAheadMs = wall === null ? null : wall - this.#clock.wall();
     this.#peers.set(from, { applied, last, damaged, rules, clockAheadMs });
     this.#knownRules.set(from, rules);
@@ -311,14 +315,27 @@ export class Replica {
     const { id, links, on } = this.#options;
     // Time counts in a shop where nothing is written, too.
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
-    const { lastIndex: last, damaged } = this.#parts.driver.view();
-    const state = { applied: this.appliedIndex, last, damaged, rules: RULES_VERSION };
-    if (this.#news.isDue(state)) {
-      const message = { type: 'status', ...state, wall: this.#clock.wall() } as const;
-      for (const peer of links.connected()) links.send(peer, message);
+    if (this.#clockWatch.wasSet()) this.#forgetClocks();
+    const message = this.#statusMessage();
+    if (this.#news.isDue({ ...message, wall: null })) {
+      for (const peer of links.connected()) {
+        const isKnown = typeof this.#peers.get(peer)?.clockAheadMs === 'number';
+        links.send(peer, isKnown ? message : { ...message, asks: true });
+      }
     }
     on.status();
     on.beat();
+  }
+
+  #statusMessage(): Of<'status'> {
+    const { lastIndex: last, damaged } = this.#parts.driver.view();
+    const wall = this.#clock.wall();
+    return { type: 'status', applied: this.appliedIndex, last, damaged, rules: RULES_VERSION, wall };
+  }
+
+  #forgetClocks(): void {
+    this.#news.forget();
+    for (const [peer, said] of this.#peers) this.#peers.set(peer, { ...said, clockAheadMs: null });
   }
 
   // ---- who leads

@@ -9,7 +9,7 @@ export type PeerStatus = Readonly<{
   damaged: boolean;
   /** The newest rules that its program knows. */
   rules: number;
-  /** How far its wall clock was ahead of this node's when it last said what time it is; null: it does not say. */
+  /** How far its wall clock was ahead of this node's when it last said what time it is; null: it has not, or not since this one was set. */
   clockAheadMs: number | null;
 }>;
 

@@ -59,6 +59,8 @@ const Wire = z.discriminatedUnion('type', [
     rules: z.int().positive().default(FIRST_VERSION),
     /** What its clock says, for people only; earlier versions do not tell. */
     wall: z.number().nullable().default(null),
+    /** It does not know the same of the receiver, and wants to be told; earlier versions neither ask nor answer. */
+    asks: z.boolean().optional(),
   }),
   /** What its state amounted to (`agreement.ts`), oldest first; `all` that it can tell, or a further one. */
   z.object({

@@ -35,6 +35,8 @@ export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c
 
 export class Shop {
   now = 1_000;
+  /** By how many ms a node's wall clock is ahead of that. */
+  readonly clocksAhead = new Map<NodeId, number>();
   readonly #ids: readonly NodeId[];
   readonly #timing: Timing;
   readonly #nodes: Map<NodeId, Workplace>;
@@ -71,7 +73,11 @@ export class Shop {
       fallbackConfiguration: { voters: this.#ids, outgoing: [], learners: [] },
       links,
       timing: this.#timing,
-      clock: { ...systemClock, wall: () => this.now, monotonic: () => this.now },
+      clock: {
+        ...systemClock,
+        wall: () => this.now + (this.clocksAhead.get(id) ?? 0),
+        monotonic: () => this.now,
+      },
       // A small generator: the same run every time.
       random: () => (this.#seed = (this.#seed * 48_271) % 0x7fffffff) / 0x7fffffff,
       on: node.events,
