@@ -90,6 +90,7 @@ export function sendHeartbeats(server: Server, leading: Leading, learners: Learn
 
 function hasBusyLearner(server: Server, { peers }: Leading): boolean {
   const known = configuration(server);
+  // Asked with most ticks: as in `tickLeader`, no pair is made for each peer.
   let isBusy = false;
   peers.forEach((peer, id) => {
     isBusy ||= !isAtRest(server, peer) && !isVoter(known, id);

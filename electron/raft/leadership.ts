@@ -42,7 +42,7 @@ export function becomeLeader(server: Server): void {
 export function tickLeader(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
-  // Fifty times a second: a loop over the entries would make a pair of each, and that is most of the garbage of a shop at rest.
+  // Fifty times a second: a loop over the entries would make a pair of each, and that is much of the garbage of a leader at rest.
   leading.peers.forEach((peer, id) => {
     peer.silentTicks += 1;
     peer.waitedTicks += 1;
