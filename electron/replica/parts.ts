@@ -16,6 +16,7 @@ import { coreOptions, defaultTiming, type ReplicaOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { Proposals } from './proposals.ts';
 import { systemClock } from './stamps.ts';
+import { StatusExchange } from './status-exchange.ts';
 import { occasionOf, Ticks } from './ticks.ts';
 import type { WireMessage } from './wire.ts';
 import { Witness } from './witness.ts';
@@ -32,6 +33,7 @@ export type Parts = Readonly<{
   outbox: Outbox;
   proposals: Proposals;
   comparison: Comparison;
+  exchange: StatusExchange;
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
@@ -96,6 +98,14 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
       on.status();
     },
   });
+  const exchange = new StatusExchange({
+    links,
+    clock,
+    own: () => {
+      const { lastIndex: last, damaged } = driver.view();
+      return { applied: state.machine.index, last, damaged };
+    },
+  });
   const outbox = new Outbox({
     id,
     boot,
@@ -144,6 +154,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     outbox,
     proposals,
     comparison,
+    exchange,
     now,
     leadership,
     dropped,

@@ -10,6 +10,7 @@
  * - `witness.ts` has a lone voter wait for a second disk;
  * - `proposals.ts` gathers what this node, as leader, is to append; `stamps.ts` says when it was;
  * - `comparison.ts` compares what this replica holds with what the others do;
+ * - `status-exchange.ts` tells the others how this node is, and hears how they are;
  * - `leadership.ts` and `status.ts` know who leads and how the node is.
  *
  * One of them failing stops the node: it answers what waits, leaves the others, and says why.
@@ -18,22 +19,20 @@ import type { Answer } from '../../shared/domain/answers.ts';
 import { lowered } from '../../shared/domain/commands-v2.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import { rulesToUndo } from '../../shared/domain/undo.ts';
-import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
+import { FIRST_VERSION } from '../../shared/domain/versions.ts';
 import type { Address } from '../links/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import type { Aside } from '../membership/asides.ts';
 import type { Roster } from '../membership/roster/types.ts';
-import { ClockWatch } from './clock-watch.ts';
 import { NotApplied } from './errors.ts';
 import { type AnswerTo, encodeEnvelope, isRosterCommand, type LogInput, type Proposal } from './envelope.ts';
 import { Leadership } from './leadership.ts';
 import { type Meters, NO_METERS } from './meters.ts';
-import { News } from './news.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 import { assemble, type Parts } from './parts.ts';
 import { type Clock, Stamps, systemClock } from './stamps.ts';
 import { type PeerStatus, type Reach, reachOf, type ReplicaStatus, SPLIT, whyNotNow } from './status.ts';
-import { type Of, refusalOf, runOf, type WireMessage } from './wire.ts';
+import { refusalOf, runOf, type WireMessage } from './wire.ts';
 import type { By } from './submissions.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
@@ -58,16 +57,11 @@ export class Replica {
   readonly #meters: Meters;
   readonly #parts: Parts;
   readonly #stamps: Stamps;
-  readonly #clockWatch: ClockWatch;
   readonly #leadership: Leadership;
-  readonly #peers = new Map<NodeId, PeerStatus>();
-  /** Kept when a peer goes: it does not forget what it knows. */
-  readonly #knownRules = new Map<NodeId, number>();
   /** How often the core dropped a message, by reason. */
   readonly #dropped = new Map<string, number>();
-  /** Ms since the others were last told how this node is. */
-  #sinceStatus = 0;
-  readonly #news = new News();
+  /** Ms since `#beat`. */
+  #sinceBeat = 0;
   #halted = false;
   #stopping: Promise<void> | null = null;
 
@@ -77,7 +71,6 @@ export class Replica {
     this.#clock = options.clock ?? systemClock;
     this.#meters = options.meters ?? NO_METERS;
     this.#stamps = new Stamps(this.#clock);
-    this.#clockWatch = new ClockWatch(this.#clock);
     this.#leadership = new Leadership(this.#clock.monotonic());
     this.#parts = assemble(options, {
       tick: (ticks) => this.#tick(ticks),
@@ -99,12 +92,12 @@ export class Replica {
       up: (peer, hello, remoteAddress) => {
         on.up(peer, hello, remoteAddress);
         this.#parts.comparison.up(peer);
-        this.#news.forget();
+        this.#parts.exchange.up();
         this.#parts.outbox.schedule();
         on.status();
       },
       down: (peer) => {
-        this.#peers.delete(peer);
+        this.#parts.exchange.down(peer);
         this.#parts.comparison.down();
         this.#parts.driver.input({ type: 'disconnected', peer });
         on.status();
@@ -138,11 +131,11 @@ export class Replica {
   }
   /** The newest rules that each peer's program knows, as far as it ever said so. */
   get knownRules(): ReadonlyMap<NodeId, number> {
-    return this.#knownRules;
+    return this.#parts.exchange.knownRules;
   }
   /** What each connected peer last said of itself. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
-    return this.#peers;
+    return this.#parts.exchange.peers;
   }
   /** A look into the core alone, which costs less than `status`. */
   get core(): CoreView {
@@ -227,7 +220,7 @@ export class Replica {
       founding: machine.founding,
       connected,
       ...reachOf(core.configuration, core.id, connected),
-      peers: this.#peers,
+      peers: this.peers,
       snapshotIndex,
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
       settled: this.#leadership.settled,
@@ -245,11 +238,11 @@ export class Replica {
   // ---- what happens
 
   #tick(ticks: number): void {
-    this.#sinceStatus += ticks * this.#timing.tick;
-    if (this.#sinceStatus >= this.#timing.status) {
+    this.#sinceBeat += ticks * this.#timing.tick;
+    if (this.#sinceBeat >= this.#timing.status) {
       // Ticks that come together may be more than were wanted.
-      this.#sinceStatus %= this.#timing.status;
-      this.#tellStatus();
+      this.#sinceBeat %= this.#timing.status;
+      this.#beat();
     }
     for (let n = 0; n < ticks; n++) this.#parts.driver.input({ type: 'tick' });
     this.#parts.proposals.release();
@@ -287,16 +280,9 @@ export class Replica {
       case 'digest':
         return this.#parts.comparison.heard(from, message.checkpoints, message.all);
       case 'status':
-        return this.#heardStatus(from, message);
+        this.#parts.exchange.heard(from, message);
+        return on.status();
     }
-  }
-
-  #heardStatus(from: NodeId, { applied, last, damaged, rules, wall, asks }: Of<'status'>): void {
-    if (asks === true) this.#options.links.send(from, this.#statusMessage());
-    const clockAheadMs = wall === null ? null : wall - this.#clock.wall();
-    this.#peers.set(from, { applied, last, damaged, rules, clockAheadMs });
-    this.#knownRules.set(from, rules);
-    this.#options.on.status();
   }
 
   #propose(ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]): void {
@@ -311,31 +297,14 @@ export class Replica {
     this.#parts.driver.input({ type: 'propose', ref, payloads, askers });
   }
 
-  #tellStatus(): void {
-    const { id, links, on } = this.#options;
+  /** What is done every `timing.status`. */
+  #beat(): void {
+    const { id, on } = this.#options;
     // Time counts in a shop where nothing is written, too.
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
-    if (this.#clockWatch.wasSet()) this.#forgetClocks();
-    const message = this.#statusMessage();
-    if (this.#news.isDue({ ...message, wall: null })) {
-      for (const peer of links.connected()) {
-        const isKnown = typeof this.#peers.get(peer)?.clockAheadMs === 'number';
-        links.send(peer, isKnown ? message : { ...message, asks: true });
-      }
-    }
+    this.#parts.exchange.beat();
     on.status();
     on.beat();
-  }
-
-  #statusMessage(): Of<'status'> {
-    const { lastIndex: last, damaged } = this.#parts.driver.view();
-    const wall = this.#clock.wall();
-    return { type: 'status', applied: this.appliedIndex, last, damaged, rules: RULES_VERSION, wall };
-  }
-
-  #forgetClocks(): void {
-    this.#news.forget();
-    for (const [peer, said] of this.#peers) this.#peers.set(peer, { ...said, clockAheadMs: null });
   }
 
   // ---- who leads
