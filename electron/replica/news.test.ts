@@ -16,7 +16,7 @@ describe('how a replica is', () => {
     expect(told.flatMap((isDue, time) => (isDue ? [time] : []))).toEqual([0, 120, 240]);
   });
 
-  it('is told anew once somebody came', () => {
+  it('is told anew once what was told no longer holds', () => {
     const news = new News();
     news.isDue(at(1));
     news.forget();

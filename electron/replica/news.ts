@@ -16,7 +16,7 @@ export class News {
     return true;
   }
 
-  /** Somebody came who was told nothing yet, or the time that was told no longer holds. */
+  /** The time that was told no longer holds. */
   forget(): void {
     this.#told = null;
   }

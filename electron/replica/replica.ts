@@ -92,7 +92,7 @@ export class Replica {
       up: (peer, hello, remoteAddress) => {
         on.up(peer, hello, remoteAddress);
         this.#parts.comparison.up(peer);
-        this.#parts.exchange.up();
+        this.#parts.exchange.up(peer);
         this.#parts.outbox.schedule();
         on.status();
       },

@@ -7,10 +7,14 @@ import type { Clock } from './stamps.ts';
 import type { PeerStatus } from './status.ts';
 import type { Of } from './wire.ts';
 
+/** Less is what one turn of the event loop has queued, and leaves at its end. */
+const CONGESTED_BYTES = 64 * 1024;
+
 export type StatusExchangeOptions = Readonly<{
   links: Readonly<{
     send: (to: NodeId, message: Of<'status'>) => void;
     connected: () => ReadonlySet<NodeId>;
+    backlogs: () => ReadonlyMap<NodeId, number>;
   }>;
   clock: Pick<Clock, 'wall' | 'monotonic'>;
   /** How this replica is now. */
@@ -23,6 +27,8 @@ export class StatusExchange {
   readonly #news = new News();
   readonly #peers = new Map<NodeId, PeerStatus>();
   readonly #knownRules = new Map<NodeId, number>();
+  /** Who is told with the next beat, whether anything is new or not. */
+  readonly #owed = new Set<NodeId>();
 
   constructor(options: StatusExchangeOptions) {
     this.#options = options;
@@ -41,30 +47,40 @@ export class StatusExchange {
 
   /** Every `timing.status`: tells what is new, and asks those of whom it has not heard. */
   beat(): void {
-    const { links } = this.#options;
     if (this.#clockWatch.wasSet()) this.#forgetClocks();
     const message = this.#message();
-    if (!this.#news.isDue({ ...message, wall: null })) return;
-    for (const peer of links.connected()) {
-      const isKnown = typeof this.#peers.get(peer)?.clockAheadMs === 'number';
-      links.send(peer, isKnown ? message : { ...message, asks: true });
-    }
+    const isDue = this.#news.isDue({ ...message, wall: null });
+    const peers = isDue ? this.#options.links.connected() : this.#owed;
+    if (peers.size === 0) return;
+    const isKnown = (peer: NodeId) => typeof this.#peers.get(peer)?.clockAheadMs === 'number';
+    this.#tell([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
   }
 
   heard(peer: NodeId, { applied, last, damaged, rules, wall, asks }: Of<'status'>): void {
-    const { links, clock } = this.#options;
-    if (asks === true) links.send(peer, this.#message());
-    const clockAheadMs = wall === null ? null : wall - clock.wall();
+    if (asks === true) this.#tell([peer], () => this.#message());
+    const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
     this.#peers.set(peer, { applied, last, damaged, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
   }
 
-  up(): void {
-    this.#news.forget();
+  up(peer: NodeId): void {
+    this.#owed.add(peer);
   }
 
   down(peer: NodeId): void {
     this.#peers.delete(peer);
+    this.#owed.delete(peer);
+  }
+
+  #tell(peers: readonly NodeId[], messageFor: (peer: NodeId) => Of<'status'>): void {
+    const { links } = this.#options;
+    const backlogs = links.backlogs();
+    for (const peer of peers) {
+      links.send(peer, messageFor(peer));
+      // Behind a backlog it may be dropped, or come so late that the time in it is wrong.
+      if ((backlogs.get(peer) ?? 0) > CONGESTED_BYTES) this.#owed.add(peer);
+      else this.#owed.delete(peer);
+    }
   }
 
   #message(): Of<'status'> {
