@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../raft/types.ts';
 import { StatusExchange } from './status-exchange.ts';
+import { openShop } from './testing/shop.ts';
 import type { Of } from './wire.ts';
 
 const THEIRS: Of<'status'> = { type: 'status', applied: 7, last: 7, damaged: false, rules: 2, wall: 0 };
@@ -12,14 +13,19 @@ function acquainted() {
     ['b', 0],
     ['c', 0],
   ]);
+  const time = { wall: 0 };
   const sent: NodeId[] = [];
+  const lastTo = new Map<NodeId, Of<'status'>>();
   const exchange = new StatusExchange({
     links: {
-      send: (to) => sent.push(to),
+      send: (to, message) => {
+        sent.push(to);
+        lastTo.set(to, message);
+      },
       connected: () => new Set(backlogs.keys()),
       backlogs: () => backlogs,
     },
-    clock: { wall: () => 0, monotonic: () => 0 },
+    clock: { wall: () => time.wall, monotonic: () => 0 },
     own: () => own,
   });
   const toldInBeat = () => {
@@ -28,7 +34,7 @@ function acquainted() {
   };
   for (const peer of backlogs.keys()) exchange.heard(peer, THEIRS);
   toldInBeat();
-  return { exchange, own, backlogs, sent, toldInBeat };
+  return { exchange, own, time, backlogs, sent, lastTo, toldInBeat };
 }
 
 describe('how a replica is', () => {
@@ -43,19 +49,42 @@ describe('how a replica is', () => {
     const { exchange, backlogs, toldInBeat } = acquainted();
     backlogs.set('d', 0);
     exchange.up('d');
+    exchange.heard('d', THEIRS);
     expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
   });
 
-  it('is told again behind a backlog, where it is dropped or comes late, until the link is free', () => {
-    const { own, backlogs, toldInBeat } = acquainted();
+  it('is asked of one who comes until it answers', () => {
+    const { exchange, backlogs, lastTo, toldInBeat } = acquainted();
+    backlogs.set('d', 0);
+    exchange.up('d');
+    expect([toldInBeat(), toldInBeat()]).toEqual([['d'], ['d']]);
+    expect(lastTo.get('d')?.asks).toBe(true);
+    // As an earlier version does, which never tells the time.
+    exchange.heard('d', { ...THEIRS, wall: null });
+    expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
+  });
+
+  it('is answered without asking back', () => {
+    const { exchange, backlogs, sent, lastTo, toldInBeat } = acquainted();
+    backlogs.set('d', 0);
+    exchange.heard('d', { ...THEIRS, asks: true });
+    expect(sent.splice(0)).toEqual(['d']);
+    expect(lastTo.get('d')).not.toHaveProperty('asks');
+    expect(toldInBeat()).toEqual([]);
+  });
+
+  it('is told again while a link is congested, where it may be dropped, and once afterwards', () => {
+    const { own, time, backlogs, lastTo, toldInBeat } = acquainted();
     backlogs.set('b', 8_000_000);
     own.damaged = true;
     expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], ['b']]);
     backlogs.set('b', 0);
+    time.wall = 500;
     expect([toldInBeat(), toldInBeat()]).toEqual([['b'], []]);
+    expect(lastTo.get('b')).toMatchObject({ damaged: true, wall: 500 });
   });
 
-  it('is told once behind the answer to a heartbeat', () => {
+  it('is told once where only a few bytes wait', () => {
     const { own, backlogs, toldInBeat } = acquainted();
     backlogs.set('b', 80);
     own.applied++;
@@ -69,6 +98,20 @@ describe('how a replica is', () => {
     expect(sent.splice(0)).toEqual(['b']);
     backlogs.set('b', 0);
     expect([toldInBeat(), toldInBeat()]).toEqual([['b'], []]);
+  });
+});
+
+describe('workstations at rest that were cut off from each other', () => {
+  it('know how they are a second after they meet again', async () => {
+    const shop = await openShop();
+    await shop.ready();
+    await shop.run(2_000);
+    const [one = '', other = ''] = shop.followers();
+    const knows = () => shop.node(one).running.peers.has(other);
+    shop.isolate(one);
+    await shop.until('it is missed', () => !knows());
+    shop.rejoin(one);
+    await shop.until('it knows', knows, 1_000);
   });
 });
 

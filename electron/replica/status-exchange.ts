@@ -7,7 +7,7 @@ import type { Clock } from './stamps.ts';
 import type { PeerStatus } from './status.ts';
 import type { Of } from './wire.ts';
 
-/** Less is what one turn of the event loop has queued, and leaves at its end. */
+/** Where more waits to be sent, a link counts as congested; a little does in nearly every turn of the event loop. */
 const CONGESTED_BYTES = 64 * 1024;
 
 export type StatusExchangeOptions = Readonly<{
@@ -45,7 +45,7 @@ export class StatusExchange {
     return this.#knownRules;
   }
 
-  /** Every `timing.status`: tells what is new, and asks those of whom it has not heard. */
+  /** Every `timing.status`: tells everybody what is new, or else those to whom it is owed. Whose clock it does not know is asked. */
   beat(): void {
     if (this.#clockWatch.wasSet()) this.#forgetClocks();
     const message = this.#message();
@@ -57,10 +57,10 @@ export class StatusExchange {
   }
 
   heard(peer: NodeId, { applied, last, damaged, rules, wall, asks }: Of<'status'>): void {
-    if (asks === true) this.#tell([peer], () => this.#message());
     const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
     this.#peers.set(peer, { applied, last, damaged, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
+    if (asks === true) this.#tell([peer], () => this.#message());
   }
 
   up(peer: NodeId): void {
@@ -77,8 +77,9 @@ export class StatusExchange {
     const backlogs = links.backlogs();
     for (const peer of peers) {
       links.send(peer, messageFor(peer));
-      // Behind a backlog it may be dropped, or come so late that the time in it is wrong.
-      if ((backlogs.get(peer) ?? 0) > CONGESTED_BYTES) this.#owed.add(peer);
+      // A congested link may have dropped it, and the answer of one who has not been heard may get lost.
+      const isCongested = (backlogs.get(peer) ?? 0) > CONGESTED_BYTES;
+      if (isCongested || !this.#peers.has(peer)) this.#owed.add(peer);
       else this.#owed.delete(peer);
     }
   }
