@@ -137,7 +137,8 @@ it('what has nothing in its way can be started, and what has something cannot', 
         }
       }
     }),
-    { numRuns: 300 },
+    { numRuns: 600 },
   );
+  // Some 260 ± 20 are: the bound tells that the logs try something, and must not be missed by chance.
   expect(started).toBeGreaterThan(100);
 });
