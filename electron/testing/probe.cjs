@@ -1,5 +1,5 @@
 /**
- * Looks into a workstation's process from outside: `node --require ./probe.cjs …`, as Electron can as well. On SIGUSR2 it says
+ * Looks into a workstation's process from outside: `node --require ./probe.cjs …`, as Electron can as well. On SIGURG it says
  * one line on stdout, `probe N {"rss","heapUsed","loopP99","loopMax","handles","files"}`, the N-th of them: bytes after a
  * full collection, the event loop's delay in milliseconds since the line before, how many sockets, timers and the like are
  * open, and how many files (0 where the system does not tell).
@@ -19,7 +19,7 @@ let lines = 0;
 /** Linux only. */
 const OPEN_FILES = '/proc/self/fd';
 
-process.on('SIGUSR2', () => {
+process.on('SIGURG', () => {
   const delay = (nanoseconds) => Math.max(0, nanoseconds / 1e6 - RESOLUTION_MS);
   const [loopP99, loopMax] = [delay(loop.percentile(99)), delay(loop.max)];
   collect();

@@ -6,6 +6,9 @@ import type { RunningProcess } from './running-process.ts';
 /** The environment that lets a process be asked. */
 export const PROBED = { NODE_OPTIONS: `--require ${fileURLToPath(new URL('./probe.cjs', import.meta.url))}` };
 
+/** Means nothing else to a workstation: SIGUSR2 would have it hand over, and SIGUSR1 starts Node's inspector. */
+export const ASKING = 'SIGURG';
+
 const Probe = z.object({
   /** Bytes, after a full collection. */
   rss: z.number(),
@@ -22,7 +25,7 @@ export type Probe = z.output<typeof Probe>;
 export async function probe(entry: RunningProcess): Promise<Probe> {
   const before = entry.stdout.match(/^probe \d+ /gm)?.length ?? 0;
   const answer = new RegExp(`^probe ${before + 1} (\\{.*\\})$`, 'm');
-  entry.signal('SIGUSR2');
+  entry.signal(ASKING);
   const [, json = ''] = await entry.said(answer);
   return Probe.parse(JSON.parse(json));
 }
