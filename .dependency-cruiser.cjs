@@ -12,6 +12,7 @@ const started = [
   // Processes of their own, by path.
   'build/bench/client/process.ts',
   'build/bench/floor/node.ts',
+  'build/bench/stopwatch.cjs',
   'build/measure/desktop/main.ts',
   'build/measure/large/state-run.ts',
   'build/mutants/hunter.ts',

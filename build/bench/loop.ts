@@ -3,16 +3,19 @@ import { until } from '../../electron/testing/until.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { STRETCH, write } from './cost.ts';
-import { type LoopDelay, loopDelayOf } from './metrics-of.ts';
+import { metricsOf } from './metrics-of.ts';
 import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
+import { type Lap, lap, TIMED } from './stopwatch.ts';
 import { withClients } from './with-clients.ts';
 
 /** Long enough for several snapshots. */
 const LOAD_MS = 10_000;
 /** As many rows as a file may have, and such files for 100,000 rows. */
 const [ROWS, FILES] = [1_000, 100] as const;
+
+const env = () => TIMED;
 
 export const loop: Part = {
   name: 'loop',
@@ -21,13 +24,13 @@ export const loop: Part = {
     // The clients take one of two cores: nobody else keeps it from what is due.
     for (let round = 0; round < rounds; round++)
       alone.push(
-        await withClients({ workstations: 1 }, (shop, clients) =>
+        await withClients({ workstations: 1, env }, (shop, clients) =>
           busy(shop, clients, 'alone on a quiet machine, '),
         ),
       );
     return [
       ...overRounds(alone),
-      ...(await withClients({}, (shop, clients) => ofThree(shop, clients, rounds))),
+      ...(await withClients({ env }, (shop, clients) => ofThree(shop, clients, rounds))),
     ];
   },
 };
@@ -67,41 +70,40 @@ async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): P
 async function catchUp(shop: ShopProcesses, clients: Clients, tries = 4): Promise<readonly Figure[]> {
   const leader = await shop.untilLed();
   const follower = shop.numbers.find((number) => number !== leader) ?? 1;
-  const left = await loopDelayOf(shop.url(leader));
+  const left = await metricsOf(shop.url(leader));
   await shop.kill(follower);
   await write(shop, clients, 2 * STRETCH);
   await untilQuiet();
-  await loopDelayOf(shop.url(leader));
+  await lap(shop.process(leader));
   await shop.start(follower);
-  // It keeps count from the first look on.
-  const first = await loopDelayOf(shop.url(follower));
+  await lap(shop.process(follower));
+  const first = await metricsOf(shop.url(follower));
   if (first.appliedIndex > left.appliedIndex) {
     if (tries === 1) throw new Error('The follower had its snapshot each time before it could be watched.');
     return catchUp(shop, clients, tries - 1);
   }
   await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
-  const [own, leaders] = await Promise.all([loopDelayOf(shop.url(follower)), loopDelayOf(shop.url(leader))]);
-  return [...told('of one that catches up', [own]), ...told('of its leader meanwhile', [leaders])];
+  const [own, leaders] = await Promise.all([lap(shop.process(follower)), lap(shop.process(leader))]);
+  return [...told('in one that catches up', [own]), ...told('in its leader meanwhile', [leaders])];
 }
 
-/** Each look at the delay begins it anew, so nobody else may ask for metrics meanwhile. */
 async function during(
   shop: ShopProcesses,
   when: string,
   work: () => Promise<unknown>,
 ): Promise<readonly Figure[]> {
-  const look = () => Promise.all(shop.numbers.map((number) => loopDelayOf(shop.url(number))));
+  const look = () => Promise.all(shop.numbers.map((number) => lap(shop.process(number))));
   await look();
   await work();
   return told(when, await look());
 }
 
-function told(when: string, delays: readonly LoopDelay[]): readonly Figure[] {
-  const p99 = delays.map(({ p99Ms }) => p99Ms);
-  const longest = delays.map(({ longestMs }) => longestMs);
+function told(when: string, laps: readonly Lap[]): readonly Figure[] {
+  const each = (what: keyof Lap) => laps.map((one) => one[what]);
   return [
-    figureOf(`delay of the event loop ${when}: p99`, 'ms', p99, '10 ms'),
-    figureOf(`delay of the event loop ${when}: longest`, 'ms', longest),
+    figureOf(`delay of the event loop ${when}: p99`, 'ms', each('p99Ms'), '10 ms'),
+    figureOf(`delay of the event loop ${when}: longest`, 'ms', each('longestMs')),
+    figureOf(`longest slice ${when}: processor time`, 'ms', each('sliceMs'), '50 ms'),
   ];
 }
 

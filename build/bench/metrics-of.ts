@@ -18,17 +18,6 @@ export const metricsOf = async (url: string): Promise<Metrics> =>
 export const valuesOf = async (url: string): Promise<(name: string) => number> =>
   valuesIn(await (await fetch(`${url}/metrics`)).text());
 
-/** `appliedIndex`: how far it was at the end of that time. */
-export type LoopDelay = Readonly<{ p99Ms: number; longestMs: number; appliedIndex: number }>;
-
-/** How late the event loop was since this was last asked. */
-export async function loopDelayOf(url: string): Promise<LoopDelay> {
-  const value = await valuesOf(url);
-  const ms = (quantile: string) =>
-    value(`printraft_event_loop_delay_seconds{quantile="${quantile}"}`) * 1_000;
-  return { p99Ms: ms('0.99'), longestMs: ms('1'), appliedIndex: value('printraft_applied_index') };
-}
-
 /** @param text as `/metrics` answers */
 export function metricsIn(text: string): Metrics {
   const value = valuesIn(text);
