@@ -3,7 +3,6 @@
  * the digest over all of it. Depends on nothing but the entries applied to it, so that every
  * node that applied the same log holds the same state, byte for byte.
  */
-import { hash } from 'node:crypto';
 import { type Applied as Done, apply as applyCommand, applyBatch } from '../../shared/domain/apply.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
 import { lowered, type OldCommand } from '../../shared/domain/commands-v2.ts';
@@ -26,6 +25,7 @@ import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../membership/ros
 import { isMember } from '../raft/configuration.ts';
 import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
+import { batchHashSteps, commandHash } from './command-hash.ts';
 import { Digest, hashOf, type Item, itemOf } from './digest.ts';
 import {
   decodeEnvelope,
@@ -39,7 +39,6 @@ import {
   type Run,
 } from './envelope.ts';
 import { StateError } from './errors.ts';
-import { jsonBytes } from './json-bytes.ts';
 import { Keys } from './keys.ts';
 import { isPlainRow, plainKey } from './plain-lines.ts';
 import { parseRecord, recordLines } from './records.ts';
@@ -152,7 +151,7 @@ export class Machine {
     }
     yield* this.#digest.makeRoom(done.changes.length + done.filings.length);
     const { key, command } = envelope.body;
-    const hash = key === undefined ? undefined : commandHash(lean(command));
+    const hash = key === undefined ? undefined : yield* batchHashSteps(command);
     this.#prepared = { entry, envelope, workedOut: { done, hash } };
     yield;
   }
@@ -382,9 +381,4 @@ export class Machine {
     if (this.digest !== this.#declared)
       throw new StateError(`a snapshot of entry ${this.#index} does not hold the state that it says`);
   }
-}
-
-/** SHA-256 of the canonical command, in hexadecimal. */
-export function commandHash(command: object): string {
-  return hash('sha256', jsonBytes().value(command).bytes());
 }

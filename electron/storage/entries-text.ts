@@ -14,6 +14,8 @@ const [MOST_UTF8, MOST_ESCAPED] = [3, 4];
 /** More than all that stands around a command. */
 const FRAME_BYTES = 256;
 const USUAL_BYTES = 128 * 1024;
+/** A longer command is left to `JSON.stringify`: until V8 has compiled it, our one pass over an import holds the event loop for 15 ms. */
+const ONE_PASS_CHARACTERS = 16 * 1024;
 const BEFORE_COMMAND = String.raw`,\"payload\":{\"kind\":\"command\",\"data\":\"`;
 
 export class EntriesText {
@@ -48,7 +50,7 @@ export class EntriesText {
   #putEntry(entry: Entry): void {
     const { index, term, payload } = entry;
     const begin = this.#end;
-    if (payload.kind === 'command') {
+    if (payload.kind === 'command' && payload.data.length <= ONE_PASS_CHARACTERS) {
       this.#makeRoom(payload.data.length * MOST_ESCAPED);
       this.#put(`{\\"index\\":${index},\\"term\\":${term}`);
       this.#put(BEFORE_COMMAND);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { FILE_KINDS, type FileKind, type FileNote } from '../contract/files.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH, MAX_MADE } from '../domain/commands.ts';
-import { batchBytes, fileSteps, kindSteps, MAX_JSON_BYTES, MAX_ROWS } from './file.ts';
+import { batchBytes, batchBytesSteps, fileSteps, kindSteps, MAX_JSON_BYTES, MAX_ROWS } from './file.ts';
 import { drain } from '../domain/steps.ts';
 import { shop } from './testing/small-shop.ts';
 import { MAX_WRONG } from './wrong.ts';
@@ -218,6 +218,14 @@ describe('a file that is too much for once', () => {
     expect(errors).toEqual([]);
     expect(batchBytes(commands)).toBeLessThanOrEqual(MAX_CHANGE_BYTES);
     expect(batchBytes(commands)).toBeGreaterThan(MAX_CHANGE_BYTES * 0.8);
+  });
+
+  it.each([0, 1, 50, 51, 1_000])('measures %i commands in steps, to the byte', (count) => {
+    const rows = Array.from({ length: count }, (_, n) => `PLA,Grün ${n}\n`);
+    const { commands } = plan('filament', utf8(`Material,Colour\n${rows.join('')}`));
+    expect(commands).toHaveLength(count);
+    expect(drain(batchBytesSteps(commands))).toBe(batchBytes(commands));
+    expect([...batchBytesSteps(commands)].length).toBeGreaterThanOrEqual(count / 50 - 1);
   });
 
   it('says so by rows, most of which may say nothing new', () => {

@@ -63,8 +63,7 @@ export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Gen
   const plan: FilePlan = { ...noPlan([]), ...planned };
   if (madeBy(plan.commands) > MAX_MADE)
     return noPlan([tooMany(what, MAX_MADE, { most: MAX_MADE, of: 'spools' })]);
-  yield;
-  const size = plan.commands.length === 0 ? 0 : batchBytes(plan.commands);
+  const size = yield* batchBytesSteps(plan.commands);
   if (size <= MAX_CHANGE_BYTES) return plan;
   const rows = plan.creates.length + plan.same.length + plan.changes.length;
   const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
@@ -112,6 +111,20 @@ function tooMany(
 }
 
 const encoder = new TextEncoder();
+/** So many commands are measured in one step. */
+const AT_ONCE = 50;
+
 /** How many bytes commands have as one change. */
 export const batchBytes = (commands: readonly SingleCommand[]): number =>
   encoder.encode(JSON.stringify(lean({ type: 'batch', commands }))).length;
+
+/** `batchBytes` in steps. */
+export function* batchBytesSteps(commands: readonly SingleCommand[]): Generator<undefined, number> {
+  const around = batchBytes([]);
+  let bytes = batchBytes(commands.slice(0, AT_ONCE));
+  for (let from = AT_ONCE; from < commands.length; from += AT_ONCE) {
+    yield;
+    bytes += ','.length + batchBytes(commands.slice(from, from + AT_ONCE)) - around;
+  }
+  return bytes;
+}

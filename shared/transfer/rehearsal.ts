@@ -58,7 +58,9 @@ export class Rehearsal {
       const { refusal } = answer;
       return { ok: false, troubles: [{ path: [], said: said('refusal', { refusal }), refusal }] };
     }
-    this.shop.commit(changes, filings);
+    // Nobody reads who did what in a rehearsal, and it would be much of what the garbage collector has to move meanwhile.
+    const kept = filings.filter(({ archive }) => archive !== 'activity');
+    this.shop.commit(changes, kept);
     this.#keep(fixed ? { ...parsed.data, id: answer.id } : parsed.data);
     return { ok: true, id: answer.id };
   }

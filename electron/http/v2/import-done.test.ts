@@ -35,6 +35,14 @@ describe('a row that names no id', () => {
     });
   });
 
+  it('gets it in a step of its own, in the order of the rows', () => {
+    const ids = ['S-0001', 'S-0002', 'S-0003'];
+    const rows = ids.map((_, line) => ({ place: { line } }));
+    const steps = () => doneSteps(['spools'], rows, [0, 1], archive(['spool.create', ...ids.map(made)]));
+    expect([...steps()]).toHaveLength(1 + rows.length);
+    expect(drain(steps()).creates).toEqual(ids.map((id, line) => ({ line, id })));
+  });
+
   it('gets it where products were brought back for the time being', () => {
     const product = { ...change('F1', { retired: true }, { retired: false }), table: 'filaments' } as const;
     const filed = archive(

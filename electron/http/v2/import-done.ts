@@ -12,7 +12,7 @@ export type Done = Readonly<{
 }>;
 
 /**
- * In steps, one for each activity: they are unpacked and read.
+ * In steps, one for each activity, which is unpacked and read, and one for each row.
  * @param tables that its rows are of
  * @param rows in the order in which they are brought in
  * @param filed where in `activity` what was done about them begins, and ends
@@ -33,10 +33,11 @@ export function* doneSteps(
     yield;
   }
   const named = new Set(rows.map(({ id }) => id));
-  const generated = [...made].filter((id) => !named.has(id));
+  const generated = [...made].filter((id) => !named.has(id)).values();
   const done = { creates: [] as FileRow[], changes: [] as FileRow[], same: [] as FileRow[] };
   for (const { place, id: own } of rows) {
-    const id = own ?? generated.shift();
+    yield;
+    const id = own ?? generated.next().value;
     // Nothing was made of a row that was left out.
     if (id === undefined) continue;
     done[made.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...place, id });

@@ -1,0 +1,12 @@
+import { describe, expect, it } from 'vitest';
+import { Tables } from '../domain/tables.ts';
+import { Rehearsal } from './rehearsal.ts';
+
+describe('a rehearsal', () => {
+  it('keeps the records that come of it, and not who did what', () => {
+    const rehearsal = new Rehearsal(new Tables());
+    expect(rehearsal.try({ type: 'printer.create', id: 'p1', maker: 'Prusa', model: 'MK4' }).ok).toBe(true);
+    expect(rehearsal.shop.printers.has('p1')).toBe(true);
+    expect(rehearsal.shop.archive.activity.length).toBe(0);
+  });
+});
