@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { ASKING } from '../../electron/testing/probe.ts';
+import { ask } from '../../electron/testing/probe.ts';
 import type { RunningProcess } from '../../electron/testing/running-process.ts';
 
 /** The environment of a process that is to be timed. */
@@ -23,9 +23,4 @@ const Lap = z.object({
 export type Lap = z.output<typeof Lap>;
 
 /** What happened since the process was last asked; the first call starts its stopwatch. Rejects if the process ends. */
-export async function lap(timed: RunningProcess): Promise<Lap> {
-  const before = timed.stdout.match(/^stopwatch \d+ /gm)?.length ?? 0;
-  timed.signal(ASKING);
-  const [, json = ''] = await timed.said(new RegExp(`^stopwatch ${before + 1} (\\{.*\\})$`, 'm'));
-  return Lap.parse(JSON.parse(json));
-}
+export const lap = async (timed: RunningProcess): Promise<Lap> => Lap.parse(await ask(timed, 'stopwatch'));

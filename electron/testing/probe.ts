@@ -7,7 +7,7 @@ import type { RunningProcess } from './running-process.ts';
 export const PROBED = { NODE_OPTIONS: `--require ${fileURLToPath(new URL('./probe.cjs', import.meta.url))}` };
 
 /** Means nothing else to a workstation: SIGUSR2 would have it hand over, and SIGUSR1 starts Node's inspector. */
-export const ASKING = 'SIGURG';
+const ASKING = 'SIGURG';
 
 const Probe = z.object({
   /** Bytes, after a full collection. */
@@ -22,10 +22,12 @@ const Probe = z.object({
 });
 export type Probe = z.output<typeof Probe>;
 
-export async function probe(entry: RunningProcess): Promise<Probe> {
-  const before = entry.stdout.match(/^probe \d+ /gm)?.length ?? 0;
-  const answer = new RegExp(`^probe ${before + 1} (\\{.*\\})$`, 'm');
+export const probe = async (entry: RunningProcess): Promise<Probe> => Probe.parse(await ask(entry, 'probe'));
+
+/** Signals a process, and gives the JSON of its next line `NAME N {…}`. Rejects if it ends instead. */
+export async function ask(entry: RunningProcess, name: string): Promise<unknown> {
+  const before = entry.stdout.match(new RegExp(`^${name} \\d+ `, 'gm'))?.length ?? 0;
   entry.signal(ASKING);
-  const [, json = ''] = await entry.said(answer);
-  return Probe.parse(JSON.parse(json));
+  const [, json = ''] = await entry.said(new RegExp(`^${name} ${before + 1} (\\{.*\\})$`, 'm'));
+  return JSON.parse(json);
 }
