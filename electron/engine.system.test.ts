@@ -63,13 +63,15 @@ async function saidAfter(modules: readonly string[], script: string): Promise<st
   return (await run(process.execPath, args)).stdout.trim();
 }
 
-/** Says how many MB new objects have at first, and once many of them have stayed. V8 keeps that room twice. */
+/** Says how many MB new objects have once many of them have stayed: at first, and where that may grow. V8 keeps that room twice. */
 const ROOM = `
   const v8 = require('node:v8');
   const room = () => v8.getHeapSpaceStatistics().find((one) => one.space_name === 'new_space').space_size / 2 ** 21;
+  const many = () => Array.from({ length: 2_000_000 }, (_, n) => ({ n }));
+  many();
   const first = room();
   v8.setFlagsFromString('--semi-space-growth-factor=2');
-  const kept = Array.from({ length: 2_000_000 }, (_, n) => ({ n }));
+  many();
   console.log(first, room());
 `;
 

@@ -8,13 +8,12 @@ import './built-in.ts';
 import { createRequire } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
 import { runCached } from './code-cache.ts';
-import { shrinkAfterWork } from './shrinking.ts';
+import { letNewSpaceGrow, shrinkAfterWork } from './shrinking.ts';
 import type { Workstation } from './workstation-interface.ts';
 
 /** All of it is collected when 40 % have come on top of what was left the last time; V8 alone lets it double, or more. */
 setFlagsFromString('--heap-growing-percent=40');
-/** Modules that are being loaded make much that stays: not a reason for more room for what does not. */
-setFlagsFromString('--semi-space-growth-factor=1');
+letNewSpaceGrow(false);
 
 // eslint-disable-next-line @typescript-eslint/no-deprecated -- Node 20 has no other way into `require`
 const { extensions } = createRequire(import.meta.url);
@@ -26,11 +25,9 @@ extensions['.part.cjs'] = (module, file) => void toKeep.push(runCached(module, f
 export function hasStarted(workstation: Pick<Workstation, 'watch'>): void {
   delete extensions['.part.cjs'];
   for (const keep of toKeep.splice(0)) keep();
-  // New objects get more room where many come, as V8 does by itself.
-  setFlagsFromString('--semi-space-growth-factor=2');
   // What is called often is compiled for speed after a thirteenth of the calls that V8 waits for. A shop has few changes a
   // minute: with V8's own patience its workstations would run the slow code for days. The V8 of later Nodes knows no such flag.
   if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=10000');
   const worked = shrinkAfterWork();
-  workstation.watch({ changes: worked, reset: worked });
+  workstation.watch({ changes: ({ from, to }) => worked(to - from), reset: () => worked(0) });
 }
