@@ -3,20 +3,15 @@
  * 10 MB, all of which the garbage collector goes through again and again. A hash table with linear probing (Knuth, TAOCP 3, §6.4).
  */
 import { randomInt } from 'node:crypto';
+import { fnv1a } from '../../shared/domain/fnv.ts';
 
 const FIRST_SLOTS = 256;
 /** An id that is not there takes a dozen looks at most on average, at numbers that lie side by side. */
 const FULLEST = 0.8;
-const FNV_PRIME = 0x01_00_01_93;
 /** Unlike that of other runs, so that nobody can choose ids that collide. */
 const SEED = randomInt(2 ** 32);
 
-/** FNV-1a, with its upper half folded into the lower, which chooses the slot. */
-function hashOf(id: string): number {
-  let hash = SEED;
-  for (let at = 0; at < id.length; at++) hash = Math.imul(hash ^ id.charCodeAt(at), FNV_PRIME);
-  return hash ^ (hash >>> 16);
-}
+const hashOf = (id: string) => fnv1a(id, SEED);
 
 export class Positions {
   readonly #idAt: (position: number) => string | undefined;

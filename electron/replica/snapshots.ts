@@ -10,10 +10,8 @@ import { type KnownSegments, Recount } from './recount.ts';
 /** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
-/** So long the event loop is held at a time. */
-const LOADING_MS = 2;
-/** Shorter: changes are applied in the same turns. */
-const CHECKING_MS = 1;
+/** So long the event loop is held at a time: a collection of garbage may come on top, and changes in the same turn. */
+const SLICE_MS = 1;
 
 /**
  * Writes the frozen state as the newest snapshot; resolves with its size when it is durable. Rejects with StateError,
@@ -34,13 +32,13 @@ export async function writeSnapshot(
     const recount = new Recount(known);
     for (const slice of slices(frozen.records)) {
       // By the clock as well: a segment that was packed well is short, and takes long to check.
-      let sliceEnd = performance.now() + CHECKING_MS;
+      let sliceEnd = performance.now() + SLICE_MS;
       for (const record of slice) {
         recount.take(record);
         characters += record.length;
         if (performance.now() < sliceEnd) continue;
         await turn();
-        sliceEnd = performance.now() + CHECKING_MS;
+        sliceEnd = performance.now() + SLICE_MS;
       }
       await writer.write(slice);
       await turn();
@@ -79,11 +77,11 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
  */
 export async function loadSnapshot(storage: Storage, goOn: () => boolean): Promise<Machine | null> {
   const machine = new Machine();
-  let sliceEnd = performance.now() + LOADING_MS;
+  let sliceEnd = performance.now() + SLICE_MS;
   const isDue = () => performance.now() >= sliceEnd;
   const goesOnAfterTurn = async () => {
     await turn();
-    sliceEnd = performance.now() + LOADING_MS;
+    sliceEnd = performance.now() + SLICE_MS;
     return goOn();
   };
   for await (const records of storage.readSnapshot()) {

@@ -1,0 +1,43 @@
+import fc from 'fast-check';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Groups } from './groups.ts';
+import type { Filament } from './model.ts';
+import { productKey, Products } from './products.ts';
+
+/** As much of one as a product goes by. */
+const filament = (colour: number) => ({ maker: '', material: 'PLA', colour: `Colour ${colour}` }) as Filament;
+
+it('names the filaments of a product and no other, however they come, are renamed and go', () => {
+  const COLOURS = 40;
+  const steps = fc.array(fc.tuple(fc.nat(9).map(String), fc.option(fc.nat(COLOURS - 1))), { maxLength: 60 });
+  fc.assert(
+    fc.property(steps, (changes) => {
+      const products = new Products();
+      const colours = new Map<string, number | null>();
+      for (const [id, colour] of changes) {
+        const before = colours.get(id) ?? null;
+        products.take(
+          id,
+          before === null ? undefined : filament(before),
+          colour === null ? null : filament(colour),
+        );
+        colours.set(id, colour);
+      }
+      for (let colour = 0; colour < COLOURS; colour++) {
+        const ids = [...colours.keys()].filter((id) => colours.get(id) === colour);
+        expect([...products.of(productKey(filament(colour)))].sort()).toEqual(ids.sort());
+      }
+    }),
+  );
+});
+
+it('keeps no more than a tenth of many products in one map', () => {
+  const move = vi.spyOn(Groups.prototype, 'move');
+  onTestFinished(() => move.mockRestore());
+  const products = new Products();
+  for (let n = 0; n < 2_000; n++) products.take(`F-${n}`, undefined, filament(n));
+  const { contexts } = move.mock;
+  const sizes = [...new Set(contexts)].map((shard) => contexts.filter((one) => one === shard).length);
+  expect(contexts).toHaveLength(2_000);
+  expect(Math.max(...sizes)).toBeLessThan(200);
+});
