@@ -11,7 +11,6 @@ import {
 import { check } from './check.ts';
 import { DeviceRefused, type Devices, DevicesError } from './devices.ts';
 import { Refused } from './refused.ts';
-import { refuseOthers } from './rest.ts';
 
 export type DeviceDesk = Readonly<{
   /** Throws DevicesError where the list cannot be read. */
@@ -52,8 +51,6 @@ export function registerDevices(app: FastifyInstance, { devices, lan }: DeviceDe
     reply.header('cache-control', 'no-store');
     return { removed: name };
   });
-
-  for (const path of [PATH, `${PATH}/:name`]) refuseOthers(app, path);
 }
 
 function orRefuse(devices: () => Devices): Devices {

@@ -26,6 +26,13 @@ async function serveTablet(options: Partial<LanOptions> = {}) {
   return { ...served, device, token, bearer: { authorization: `Bearer ${token}` } };
 }
 
+function builtConsole(): string {
+  const directory = mkdtempSync(join(tmpdir(), 'console-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, 'index.html'), '<!doctype html><title>Shop</title>');
+  return directory;
+}
+
 /** The cookie that a browser sends after it has shown its token on the page. */
 async function cookieFor(served: Awaited<ReturnType<typeof serveTablet>>): Promise<string> {
   const headers = { origin: `https://${served.own}`, 'content-type': 'application/json' };
@@ -47,6 +54,19 @@ describe('a program with a token', () => {
     const { status, text } = await callLan(served, 'GET', '/api/v1/printers', served.bearer);
     expect([status, JSON.parse(text)]).toMatchObject([200, [{ id: 'P1' }]]);
     expect(served.devices.list()[0]?.lastUsedDay).toMatch(/^\d{4}-/);
+  });
+
+  it('is told the methods of a path, which nobody is without a token; the console’s files are no such path', async () => {
+    const served = await serveTablet({ consoleDirectory: builtConsole() });
+    const answerTo = async (method: string, path: string, headers: object = served.bearer) => {
+      const answer = await callLan(served, method, path, { ...headers });
+      return [answer.status, answer.headers.allow];
+    };
+    expect(await answerTo('GET', '/api/v2/commands?x=1')).toEqual([405, 'POST']);
+    expect(await answerTo('DELETE', '/peers')).toEqual([405, 'GET, HEAD']);
+    expect(await answerTo('DELETE', '/peers', {})).toEqual([401, undefined]);
+    expect(await answerTo('DELETE', '/nothing')).toEqual([404, undefined]);
+    expect(await answerTo('GET', '/index.html')).toEqual([200, undefined]);
   });
 
   it('opens a WebSocket', async () => {
@@ -116,10 +136,7 @@ describe('a browser', () => {
   });
 
   it('gets the console, follows the shop and writes, with the cookie alone', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'console-'));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    writeFileSync(join(directory, 'index.html'), '<!doctype html><title>Shop</title>');
-    const served = await serveTablet({ consoleDirectory: directory });
+    const served = await serveTablet({ consoleDirectory: builtConsole() });
     const [cookie = ''] = (await cookieFor(served)).split(';');
     const page = await callLan(served, 'GET', '/', { ...visit, cookie });
     expect(page.text).toContain('<title>Shop');

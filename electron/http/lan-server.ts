@@ -19,6 +19,7 @@ import { securityHeaders } from './headers.ts';
 import { type CertificateSource, fingerprintOf, type LanCertificate } from './lan-certificate.ts';
 import { machineNames, type MachineNames } from './machine-names.ts';
 import { plainAddress } from './networks.ts';
+import { refuseUnknownMethods } from './methods.ts';
 import { Refused } from './refused.ts';
 import { registerRest } from './rest.ts';
 import { httpListenError } from './server.ts';
@@ -81,6 +82,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
     if (refusal?.status === 401 && wantsPage(request.raw)) answerPage(reply, refusal);
     else done(refusal ?? undefined);
   });
+  refuseUnknownMethods(app);
   registerDevicePage(app, access);
   registerRest(app, workstation, build);
   const closeEvents = registerV2(app, workstation, build, { log, imports: options.imports });

@@ -9,7 +9,6 @@ import type { Workstation } from '../workstation-interface.ts';
 import { check } from './check.ts';
 import { checkOperator } from './v2/check.ts';
 import { Refused } from './refused.ts';
-import { refuseOthers } from './rest.ts';
 
 const PATH = '/api/v2/membership';
 
@@ -30,6 +29,4 @@ export function registerMembership(app: FastifyInstance, workstation: Workstatio
     reply.header('cache-control', 'no-store');
     return managed;
   });
-
-  refuseOthers(app, PATH);
 }

@@ -1,6 +1,5 @@
 /** `/metrics`, as Prometheus asks for it. */
 import type { FastifyInstance } from 'fastify';
-import { refuseOthers } from './rest.ts';
 
 const PATH = '/metrics';
 /** Its text format. */
@@ -14,5 +13,4 @@ export function registerMetrics(app: FastifyInstance, text: () => Promise<string
       .header('cache-control', 'no-store')
       .send(await text()),
   );
-  refuseOthers(app, PATH);
 }

@@ -3,7 +3,6 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Workstation } from '../workstation-interface.ts';
 import { check, checkBody, checkKey } from './check.ts';
 import { openApi } from './openapi.ts';
-import { Refused } from './refused.ts';
 import type { Route } from './route.ts';
 import { ROUTES } from './routes.ts';
 import { jsonOf } from './rows.ts';
@@ -29,9 +28,6 @@ export function registerRest(app: FastifyInstance, workstation: Workstation, bui
   }
   let description: object | null = null;
   app.get(OPENAPI_PATH, () => (description ??= openApi(ROUTES, build)));
-
-  const paths = [...new Set(ROUTES.map((route) => route.path))];
-  for (const path of [...paths, ...paths.map((own) => PROXY + own), OPENAPI_PATH]) refuseOthers(app, path);
 }
 
 async function answer(
@@ -50,19 +46,4 @@ async function answer(
   reply.code(route.status).header('cache-control', 'no-store');
   if ('json' in outcome) return reply.send(outcome.json);
   return reply.type('application/json; charset=utf-8').send(jsonOf(outcome.list));
-}
-
-/** Methods that a path does not know are answered with 405 before their body is looked at. */
-export function refuseOthers(app: FastifyInstance, path: string): void {
-  const known = app.supportedMethods.filter((method) => app.hasRoute({ method, url: path }));
-  const allow = known.join(', ');
-  app.route({
-    method: app.supportedMethods.filter((method) => !known.includes(method)),
-    url: path,
-    onRequest: (request, _reply, done) => {
-      done(new Refused(405, `${request.method} is not known here; allowed: ${allow}`, { allow }));
-    },
-    // Never reached: the hook refuses.
-    handler: () => undefined,
-  });
 }

@@ -10,6 +10,7 @@ import { type DeviceDesk, registerDevices } from './device-routes.ts';
 import { claimOf, loopbackSite, refusalOf } from './guard.ts';
 import { securityHeaders } from './headers.ts';
 import { registerMembership } from './membership-routes.ts';
+import { refuseUnknownMethods } from './methods.ts';
 import { Refused } from './refused.ts';
 import { registerRest } from './rest.ts';
 import { registerMetrics } from './metrics.ts';
@@ -76,6 +77,7 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
     reply.headers(securityHeaders(refusal === null ? request.headers.host : undefined));
     done(refusal ?? undefined);
   });
+  refuseUnknownMethods(app);
   registerRest(app, workstation, build);
   const closeEvents = registerV2(app, workstation, build, { log, imports: options.imports });
   registerMembership(app, workstation);

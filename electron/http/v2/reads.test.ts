@@ -222,6 +222,12 @@ describe('a method that is not known', () => {
     expect((await get('/nothing')).status).toBe(404);
   });
 
+  it('also where files come in', async () => {
+    const wrong = await get('/import/filament');
+    expect(wrong).toMatchObject(problem(405, {}));
+    expect(wrong.headers.get('allow')).toBe('POST');
+  });
+
   it('while membership stays as it was', async () => {
     expect((await get('/membership')).body).toMatchObject({ shop: 'Sample shop' });
   });

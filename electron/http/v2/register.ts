@@ -1,11 +1,10 @@
 /** Puts `/api/v2` on a server: the records, the commands, the events and the description. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Workstation } from '../../workstation-interface.ts';
-import { refuseOthers } from '../rest.ts';
 import { check, checkBody, checkKey, checkOperator } from './check.ts';
 import { describeV2 } from './describe.ts';
-import { EVENTS_PATH, type EventsOptions, registerEvents } from './events.ts';
-import { EXPORT_PATHS, registerExports } from './exports.ts';
+import { type EventsOptions, registerEvents } from './events.ts';
+import { registerExports } from './exports.ts';
 import type { ImportRoom } from './import-room.ts';
 import { registerImports } from './imports.ts';
 import { QUEUE } from './queue.ts';
@@ -39,8 +38,6 @@ export function registerV2(
   const closeEvents = registerEvents(app, workstation, options);
   registerExports(app, workstation);
   registerImports(app, workstation, imports);
-  const paths = new Set([...routes.map(({ path }) => path), OPENAPI_PATH, EVENTS_PATH, ...EXPORT_PATHS]);
-  for (const path of paths) refuseOthers(app, path);
   return closeEvents;
 }
 
