@@ -66,6 +66,7 @@ describe('a program with a token', () => {
     expect(await answerTo('DELETE', '/peers')).toEqual([405, 'GET, HEAD']);
     expect(await answerTo('DELETE', '/peers', {})).toEqual([401, undefined]);
     expect(await answerTo('DELETE', '/nothing')).toEqual([404, undefined]);
+    expect(await answerTo('DELETE', `/api/v2/jobs/${'J'.repeat(3_000)}/x`)).toEqual([404, undefined]);
     expect(await answerTo('GET', '/index.html')).toEqual([200, undefined]);
   });
 

@@ -2,6 +2,9 @@
 import type { FastifyInstance } from 'fastify';
 import { Refused } from './refused.ts';
 
+/** What `findRoute` gives, unlike its type: null for no route, and no `searchParams` with its stand-in for a path that is too long. */
+type Found = Readonly<{ params: unknown; searchParams?: unknown }> | null;
+
 /** The console's files are looked for under every path: their route tells nothing of one. */
 const isWildcard = (params: unknown) => typeof params === 'object' && params !== null && '*' in params;
 
@@ -11,9 +14,8 @@ const isWildcard = (params: unknown) => typeof params === 'object' && params !==
  */
 export function refuseUnknownMethods(app: FastifyInstance): void {
   const isRouted = (method: string, url: string) => {
-    // Null where there is none, whatever its type says.
-    const route = app.findRoute({ method, url }) as Readonly<{ params: unknown }> | null;
-    return route !== null && !isWildcard(route.params);
+    const route = app.findRoute({ method, url }) as Found;
+    return route?.searchParams !== undefined && !isWildcard(route.params);
   };
   app.addHook('onRequest', (request, _reply, done) => {
     if (!request.is404 && !isWildcard(request.params)) return done();
