@@ -25,7 +25,7 @@ extensions['.part.cjs'] = (module, file) => void toKeep.push(runCached(module, f
 export function hasStarted(workstation: Pick<Workstation, 'watch'>): void {
   delete extensions['.part.cjs'];
   for (const keep of toKeep.splice(0)) keep();
-  // What is called often is compiled for speed after a thirteenth of the calls that V8 waits for. A shop has few changes a
+  // What is called often is compiled for speed after a seventh of the calls that V8 waits for. A shop has few changes a
   // minute: with V8's own patience its workstations would run the slow code for days. The V8 of later Nodes knows no such flag.
   if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=10000');
   const worked = shrinkAfterWork();
