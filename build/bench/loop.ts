@@ -3,7 +3,6 @@ import { until } from '../../electron/testing/until.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { STRETCH, write } from './cost.ts';
-import { metricsOf } from './metrics-of.ts';
 import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
@@ -66,23 +65,25 @@ async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): P
   return [...whileBusy, ...overRounds(caughtUp)];
 }
 
-/** A follower has missed so much that it needs a snapshot. @param tries it may have caught up before it can be watched */
-async function catchUp(shop: ShopProcesses, clients: Clients, tries = 4): Promise<readonly Figure[]> {
+/**
+ * A follower has missed so much that it needs a snapshot. It has just been started, so that V8 has compiled little, and is frozen while
+ * it misses that: one that was started afterwards could have its snapshot before it can be watched.
+ */
+async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
   const leader = await shop.untilLed();
   const follower = shop.numbers.find((number) => number !== leader) ?? 1;
-  const left = await metricsOf(shop.url(leader));
-  await shop.kill(follower);
+  const isUpToDate = async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok;
+  await shop.restart(follower);
+  await until('a linearizable read', isUpToDate);
+  shop.signal(follower, 'SIGSTOP');
   await write(shop, clients, 2 * STRETCH);
   await untilQuiet();
   await lap(shop.process(leader));
-  await shop.start(follower);
-  await lap(shop.process(follower));
-  const first = await metricsOf(shop.url(follower));
-  if (first.appliedIndex > left.appliedIndex) {
-    if (tries === 1) throw new Error('The follower had its snapshot each time before it could be watched.');
-    return catchUp(shop, clients, tries - 1);
-  }
-  await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
+  // The signal that starts its stopwatch waits for it, and is the first thing that it hears.
+  const watched = lap(shop.process(follower));
+  shop.signal(follower, 'SIGCONT');
+  await watched;
+  await until('a linearizable read', isUpToDate);
   const [own, leaders] = await Promise.all([lap(shop.process(follower)), lap(shop.process(leader))]);
   return [...told('in one that catches up', [own]), ...told('in its leader meanwhile', [leaders])];
 }

@@ -3,7 +3,7 @@
  * process of its own, with TLS between them and every write on the disks of a majority. See docs/performance.md.
  */
 import { cpus, release, totalmem } from 'node:os';
-import { parseArgs } from 'node:util';
+import { inspect, parseArgs } from 'node:util';
 import { z } from 'zod';
 import { calm } from './calm.ts';
 import { failover } from './failover.ts';
@@ -15,6 +15,7 @@ import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
+import { run } from './run.ts';
 import { size } from './size.ts';
 import { soak } from './soak.ts';
 import { throughput } from './throughput.ts';
@@ -61,14 +62,16 @@ else {
   const say = (text: string) => void process.stdout.write(`${text}\n`);
   if (!values.json) say(machine.join('\n'));
   const results: Result[] = [];
-  for (const part of chosen) {
-    const measured = await part.measure(asked);
+  for await (const { results: measured, failure } of run(chosen, asked)) {
     results.push(...measured);
     if (!values.json) say(`\n${tables(measured)}`);
+    if (failure === undefined) continue;
+    process.stderr.write(`bench: ${inspect(failure.cause)}\n`);
+    process.exitCode = 1;
   }
   if (values.json) say(JSON.stringify({ machine, results }, null, 2));
   // What was written has to leave first.
-  process.stdout.write('', () => process.exit(0));
+  process.stdout.write('', () => process.exit());
 }
 
 function fail(sentence: string): never {
