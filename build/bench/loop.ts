@@ -1,8 +1,9 @@
 /** Whether a workstation keeps its event loop free while it has a lot to do: what is due late, everybody waits for. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { until } from '../../electron/testing/until.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
-import { STRETCH, write } from './cost.ts';
+import { REST_MS, STRETCH, write } from './cost.ts';
 import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
@@ -66,26 +67,31 @@ async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): P
 }
 
 /**
- * A follower has missed so much that it needs a snapshot. It has just been started, so that V8 has compiled little, and is frozen while
- * it misses that: one that was started afterwards could have its snapshot before it can be watched.
+ * A follower has missed so much that it needs a snapshot. It was started anew and has come to rest, so that V8 has compiled little; and
+ * it is frozen while it misses that, since one that is started afterwards may have its snapshot before it can be watched. It wakes as
+ * after a sleep: to changes that wait in its sockets, and to links that the others have given up.
  */
 async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
   const leader = await shop.untilLed();
   const follower = shop.numbers.find((number) => number !== leader) ?? 1;
-  const isUpToDate = async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok;
   await shop.restart(follower);
-  await until('a linearizable read', isUpToDate);
+  await pause(REST_MS);
+  await lap(shop.process(follower));
   shop.signal(follower, 'SIGSTOP');
   await write(shop, clients, 2 * STRETCH);
   await untilQuiet();
   await lap(shop.process(leader));
-  // The signal that starts its stopwatch waits for it, and is the first thing that it hears.
-  const watched = lap(shop.process(follower));
+  // Answered once it goes on. Of that lap only processor time counts: its delay is the time that it was frozen.
+  const waking = lap(shop.process(follower));
   shop.signal(follower, 'SIGCONT');
-  await watched;
-  await until('a linearizable read', isUpToDate);
+  const first = await waking;
+  await until('a linearizable read', async () => (await fetch(`${shop.url(follower)}/api/v1/printers`)).ok);
   const [own, leaders] = await Promise.all([lap(shop.process(follower)), lap(shop.process(leader))]);
-  return [...told('in one that catches up', [own]), ...told('in its leader meanwhile', [leaders])];
+  const sliceMs = Math.max(first.sliceMs, own.sliceMs);
+  return [
+    ...told('in one that catches up', [{ ...own, sliceMs }]),
+    ...told('in its leader meanwhile', [leaders]),
+  ];
 }
 
 async function during(

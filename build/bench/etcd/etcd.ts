@@ -58,7 +58,10 @@ export class Etcd {
     };
     await run('go', ['build', '-o', load, source], { env });
     const etcd = new Etcd(root, await freePorts(2 * NODES.length), load);
-    await etcd.#untilLed();
+    await etcd.#untilLed().catch(async (cause: unknown) => {
+      await etcd.stop();
+      throw cause;
+    });
     return etcd;
   }
 
@@ -112,8 +115,9 @@ export class Etcd {
   }
 
   async stop(): Promise<void> {
-    const ends = this.#nodes.map((node) => new Promise((resolve) => node.once('exit', resolve)));
-    for (const node of this.#nodes) node.kill('SIGKILL');
+    const running = this.#nodes.filter((node) => node.exitCode === null && node.signalCode === null);
+    const ends = running.map((node) => new Promise((resolve) => node.once('exit', resolve)));
+    for (const node of running) node.kill('SIGKILL');
     await Promise.all(ends);
     await rm(this.#root, { recursive: true, force: true });
   }

@@ -48,15 +48,18 @@ function struck({ what, must, ms, strike }: Stroke, rounds: number): Promise<rea
         shop.numbers.filter((number) => number !== leader),
         slow,
       );
-      const url = await atLeader(shop);
-      // Afterwards: who was started again for it has compiled nothing yet.
-      await warmUp(clients, url);
-      const loads = await inTurns(
-        rounds,
-        () => load(clients, url, ms),
-        async () => load(itsClients, await atLeader(quiet), ms),
-      );
-      end();
+      const measure = async () => {
+        const url = await atLeader(shop);
+        // Afterwards: who was started again for it has compiled nothing yet.
+        await warmUp(clients, url);
+        const loads = await inTurns(
+          rounds,
+          () => load(clients, url, ms),
+          async () => load(itsClients, await atLeader(quiet), ms),
+        );
+        return { url, loads };
+      };
+      const { url, loads } = await measure().finally(end);
       if (url !== (await atLeader(shop)))
         return [{ kind: 'left out', what, why: 'another came to lead meanwhile' }];
       const alive = shop.numbers.filter((number) => shop.isRunning(number));
