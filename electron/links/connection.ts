@@ -34,6 +34,11 @@ export type ConnectionLimits = Readonly<{
 
 /** The other side hears something of this one after so many `tick`s at the latest. */
 const MUTE_TICKS = 3;
+/**
+ * After so much was read, others have a turn of the event loop. Node alone reads up to 2 MiB in one: the changes that wait for a
+ * workstation that stood still for a while would hold it for 50 ms and more.
+ */
+const TURN_BYTES = 64 * 1024;
 /** A frame of its own that says nothing: shows the other side that this one lives. */
 const PING = encodeFrame(null);
 /** One for all connections. */
@@ -55,6 +60,8 @@ export class Connection {
   #silent = 0;
   /** `tick`s since something was sent. */
   #mute = 0;
+  /** Read since others were last given a turn. */
+  #readBytes = 0;
 
   /** @param direction decides which event tells that the handshake is done */
   constructor(
@@ -184,6 +191,14 @@ export class Connection {
       (body) => this.#take(body),
     );
     if (fault !== null) this.#fail(fault);
+    this.#readBytes += chunk.length;
+    if (this.#readBytes >= TURN_BYTES) this.#giveTurn();
+  }
+
+  #giveTurn(): void {
+    this.#readBytes = 0;
+    this.#socket.pause();
+    setImmediate(() => this.#socket.resume());
   }
 
   /** Hands one frame on; false once nothing more is wanted. */

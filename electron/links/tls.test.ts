@@ -1,5 +1,6 @@
 /** What links over TLS promise beyond what all links do: where they listen, and what strangers can do. */
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { setImmediate as turn } from 'node:timers/promises';
 
 import fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -436,6 +437,23 @@ describe('a connection over TLS', () => {
     await expect.poll(() => dialledByA.frames).toContainEqual({ type: 'over a’s' });
     expect(node.told.map(({ type }) => type)).toEqual(['up']);
     expect(node.links.drops()).toEqual({});
+  });
+
+  it('reads a flood in many turns of the event loop, all of it and in its order', async () => {
+    const [count, text] = [8_000, 'x'.repeat(1_024)];
+    const net = newNet();
+    const sender = await net.start('a', {}, { maxBacklogBytes: 2 * count * text.length });
+    const reader = await net.start('b');
+    await Promise.all([sender.untilConnected('b'), reader.untilConnected('a')]);
+    for (let n = 0; n < count; n++) sender.links.send('b', { type: 'note', n, text });
+    let mostInOneTurn = 0;
+    for (let turns = 0; reader.messages.length < count && turns < 100 * count; turns++) {
+      const before = reader.messages.length;
+      await turn();
+      mostInOneTurn = Math.max(mostInOneTurn, reader.messages.length - before);
+    }
+    expect(mostInOneTurn).toBeLessThan(200);
+    expect(reader.messages.map(({ n }) => n)).toEqual([...Array(count).keys()]);
   });
 
   it('sends what one turn produced in few pieces', async () => {
