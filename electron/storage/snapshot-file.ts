@@ -10,6 +10,7 @@ import type { SnapshotMeta } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
 import { snapshotMeta } from './document.ts';
 import { NewerFormatError, StorageError } from './errors.ts';
+import { LineWriter } from './line-writer.ts';
 import type { SnapshotWriter } from './types.ts';
 
 const SNAPSHOT_FORMAT = 1;
@@ -39,32 +40,20 @@ export async function createSnapshotFile(
   discard: () => Promise<void>,
 ): Promise<SnapshotWriter> {
   const handle = await open(path, 'w');
-  const hash = createHash('sha256');
+  const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
-  const put = async (text: string): Promise<void> => {
-    const bytes = Buffer.from(text);
-    hash.update(bytes);
-    await handle.writeFile(bytes);
-  };
   const { index, term, configuration } = meta;
-  const head = seal({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration });
-  try {
-    await put(`${JSON.stringify(head)}\n`);
-  } catch (error) {
-    await handle.close();
-    throw error;
-  }
+  await file.add([JSON.stringify(seal({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration }))]);
   return {
     async write(records) {
-      if (records.length === 0) return;
       if (records.some((record) => record.includes('\n'))) {
         throw new StorageError('A snapshot record holds a line break.');
       }
       count += records.length;
-      await put(`${records.join('\n')}\n`);
+      await file.add(records);
     },
     async commit() {
-      await handle.writeFile(`${JSON.stringify({ sha256: hash.digest('hex'), records: count })}\n`);
+      await handle.writeFile(`${JSON.stringify({ sha256: await file.end(), records: count })}\n`);
       await handle.sync();
       await handle.close();
       await settle();

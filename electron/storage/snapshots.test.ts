@@ -1,9 +1,12 @@
-import { readdir, readFile, readlink, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { seal } from './checksum.ts';
-import { NewerFormatError, StorageError } from './errors.ts';
+import { FullError, NewerFormatError, StorageError } from './errors.ts';
+import { layout } from './files.ts';
+import { GATHERED_BYTES } from './line-writer.ts';
 import { openStorage } from './open.ts';
 import {
   appendEach,
@@ -88,6 +91,24 @@ describe('a snapshot', () => {
     expect((await using(directory)).snapshot).toBeNull();
     expect(await snapshotFiles(directory)).toEqual([]);
   });
+
+  it.runIf(existsSync('/dev/full'))(
+    'that finds the disk full while it is written ends all writing, and leaves the one before',
+    async () => {
+      const directory = await emptyDirectory();
+      await using(directory, async (storage) => {
+        await appendEach(storage, entries(1, 9, 1));
+        await takeSnapshot(storage, meta(3, 1), ['three']);
+        await symlink('/dev/full', join(layout(directory).snapshots, 'writing-2.tmp'));
+        const writer = await storage.createSnapshot(meta(7, 1));
+        await expect(writer.write(['x'.repeat(GATHERED_BYTES)])).rejects.toThrow(FullError);
+        await expect(writer.commit()).rejects.toThrow(StorageError);
+        await expect(appendEach(storage, entries(10, 10, 1))).rejects.toThrow(StorageError);
+      });
+      expect((await using(directory)).snapshot).toEqual(meta(3, 1));
+      expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
+    },
+  );
 
   it('older than the newest does not take its place', async () => {
     await using(await emptyDirectory(), async (storage) => {

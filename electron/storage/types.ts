@@ -46,7 +46,10 @@ export interface Storage {
 }
 
 export interface SnapshotWriter {
-  /** Records are single-line strings without a newline. */
+  /**
+   * Records are single-line strings without a newline. One call at a time. They may reach the disk, and fail there, only with a
+   * later call or with `commit`.
+   */
   write(records: readonly string[]): Promise<void>;
   /** Checksummed, fsynced, renamed into place; older snapshots are removed afterwards. */
   commit(): Promise<void>;
