@@ -19,6 +19,8 @@ export const jobs: Part = {
       const figures = await memories(large, itsClients);
       const costs = await withJobs(FEW, async (small, clients) => {
         await work(small, clients);
+        // It has rested meanwhile, and the other has just worked: what waking up costs would be held against its jobs.
+        await write(large, itsClients, STRETCH);
         return inTurns(
           rounds,
           () => costOf(large, itsClients, STRETCH),
