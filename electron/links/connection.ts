@@ -39,6 +39,8 @@ const MUTE_TICKS = 3;
  * workstation that stood still for a while would hold it for 50 ms and more.
  */
 const TURN_BYTES = 64 * 1024;
+/** … or after reading took so long: until V8 has compiled the code for them, that many bytes of changes take 20 ms. */
+const TURN_MS = 1;
 /** A frame of its own that says nothing: shows the other side that this one lives. */
 const PING = encodeFrame(null);
 /** One for all connections. */
@@ -60,8 +62,9 @@ export class Connection {
   #silent = 0;
   /** `tick`s since something was sent. */
   #mute = 0;
-  /** Read since others were last given a turn. */
+  /** What was read since others were last given a turn, and how long that took. */
   #readBytes = 0;
+  #readMs = 0;
 
   /** @param direction decides which event tells that the handshake is done */
   constructor(
@@ -185,6 +188,7 @@ export class Connection {
   #receive(chunk: Buffer): void {
     if (this.#useless()) return;
     this.#silent = 0;
+    const began = performance.now();
     const fault = this.#reader.push(
       chunk,
       () => (this.#state === 'open' ? this.#maxFrameBytes : MAX_HELLO_BYTES),
@@ -192,11 +196,13 @@ export class Connection {
     );
     if (fault !== null) this.#fail(fault);
     this.#readBytes += chunk.length;
-    if (this.#readBytes >= TURN_BYTES) this.#giveTurn();
+    this.#readMs += performance.now() - began;
+    if (this.#readBytes >= TURN_BYTES || this.#readMs >= TURN_MS) this.#giveTurn();
   }
 
   #giveTurn(): void {
     this.#readBytes = 0;
+    this.#readMs = 0;
     this.#socket.pause();
     setImmediate(() => this.#socket.resume());
   }

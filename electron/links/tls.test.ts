@@ -439,21 +439,35 @@ describe('a connection over TLS', () => {
     expect(node.links.drops()).toEqual({});
   });
 
-  it('reads a flood in many turns of the event loop, all of it and in its order', async () => {
-    const [count, text] = [8_000, 'x'.repeat(1_024)];
+  /** Sends so many notes of 1 KiB at once, and sees to it that all come in their order. Gives the most that came in one turn. */
+  async function mostInOneTurn(count: number, decode = decodeNote): Promise<number> {
+    const text = 'x'.repeat(1_024);
     const net = newNet();
     const sender = await net.start('a', {}, { maxBacklogBytes: 2 * count * text.length });
-    const reader = await net.start('b');
+    const reader = await net.start('b', {}, { decode });
     await Promise.all([sender.untilConnected('b'), reader.untilConnected('a')]);
     for (let n = 0; n < count; n++) sender.links.send('b', { type: 'note', n, text });
-    let mostInOneTurn = 0;
+    let most = 0;
     for (let turns = 0; reader.messages.length < count && turns < 100 * count; turns++) {
       const before = reader.messages.length;
       await turn();
-      mostInOneTurn = Math.max(mostInOneTurn, reader.messages.length - before);
+      most = Math.max(most, reader.messages.length - before);
     }
-    expect(mostInOneTurn).toBeLessThan(200);
     expect(reader.messages.map(({ n }) => n)).toEqual([...Array(count).keys()]);
+    return most;
+  }
+
+  it('reads a flood in many turns of the event loop, all of it and in its order', async () => {
+    expect(await mostInOneTurn(8_000)).toBeLessThan(200);
+  });
+
+  it('reads less in a turn where messages take long: about one record of TLS, which holds sixteen', async () => {
+    const slowly = (value: unknown) => {
+      const end = performance.now() + 0.25;
+      while (performance.now() < end);
+      return decodeNote(value);
+    };
+    expect(await mostInOneTurn(1_000, slowly)).toBeLessThan(24);
   });
 
   it('sends what one turn produced in few pieces', async () => {
