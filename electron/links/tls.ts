@@ -3,37 +3,29 @@
  * ALPN. Either side dials; connections carry both ways.
  */
 import { createServer, type Server, type Socket } from 'node:net';
-import type { TLSSocket } from 'node:tls';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import type { NodeId } from '../raft/types.ts';
 import { AcceptLimit } from './accept-limit.ts';
-import {
-  assertLinkAddress,
-  formatAddress,
-  LinkAddressError,
-  LinkListenError,
-  listenError,
-  plainHost,
-} from './address.ts';
+import { assertLinkAddress, LinkAddressError, LinkListenError, listenError, plainHost } from './address.ts';
 import { BulkLines } from './bulk-lines.ts';
-import { Connection, type ConnectionFault } from './connection.ts';
+import type { Connection } from './connection.ts';
+import { Conversation, type Side } from './conversation.ts';
 import { Dialer } from './dialer.ts';
 import { Drops, quoted } from './drops.ts';
 import { encodeFrame, FrameEncoder, HEADER_BYTES } from './frames.ts';
-import { checkHello, helloFrame } from './hello.ts';
+import { HeldConnections, MAX_GREETING } from './held.ts';
+import { helloFrame } from './hello.ts';
 import { JoinDoor } from './join-door.ts';
-import type { FramedHandlers } from './joins.ts';
-import { bulkLane, type Lane, linkLane } from './lanes.ts';
+import { bulkLane, linkLane } from './lanes.ts';
 import { defaultAccept, defaultTiming, type LinkTiming, type TlsLinksOptions } from './options.ts';
-import { type Direction, PeerTable } from './peer-table.ts';
-import { parseRefusal, type Refusal, refusalFrame } from './refusal.ts';
+import { PeerTable } from './peer-table.ts';
+import { refusalFrame } from './refusal.ts';
 import {
   BULK_PROTOCOL,
   type Credentials,
   credentialsOf,
   JOIN_PROTOCOL,
   LINK_PROTOCOL,
-  peerCertificate,
   secureAccepted,
   secureDial,
 } from './secure.ts';
@@ -41,10 +33,6 @@ import type { Address, DropCounts, Hello, LinkEvents, LinkIdentity, Links, Refus
 
 /** Times `LinkTiming.ping` without a word. Peers say something three of these apart, earlier versions more often. */
 const SILENT_TICKS = 7;
-/** Connections accepted and not yet introduced, the handshake included; one more closes the oldest of them. */
-const MAX_GREETING = 64;
-/** Refused ones whose last frame is under way; further ones go without. */
-const MAX_LEAVING = 64;
 const LAST_MS = 1_000;
 /** What is large and waits to be sent, in bytes: a snapshot's chunk or two. */
 const MAX_BULK_BACKLOG = 192 * 1024;
@@ -69,24 +57,15 @@ export function createTlsLinks<M>(options: TlsLinksOptions<M>): TlsLinks<M> {
 class SecureLinks<M> implements TlsLinks<M> {
   readonly #options: TlsLinksOptions<M>;
   readonly #timing: LinkTiming;
-  readonly #maxFrameBytes: number;
-  readonly #maxBacklogBytes: number;
   readonly #drops: Drops;
   readonly #frames = new FrameEncoder();
   readonly #peers: PeerTable;
   readonly #dialer: Dialer;
   readonly #bulk: BulkLines;
-  /** By protocol. */
-  readonly #lanes: ReadonlyMap<string, Lane>;
-  readonly #door: JoinDoor;
+  readonly #held = new HeldConnections();
+  readonly #side: Side;
   readonly #limit: AcceptLimit;
   readonly #server: Server;
-  /** In the order they came. */
-  readonly #greeting = new Set<Connection>();
-  /** All that hold a socket. */
-  readonly #held = new Set<Connection>();
-  /** Among them: those of which only a last frame is left. */
-  readonly #leaving = new Set<Connection>();
   #credentials: Credentials;
   #port: number;
   #events: LinkEvents<M> | null = null;
@@ -99,8 +78,6 @@ class SecureLinks<M> implements TlsLinks<M> {
     this.#credentials = credentialsOf(options.identity);
     this.#port = options.listen.port;
     this.#timing = { ...defaultTiming, ...options.timing };
-    this.#maxFrameBytes = options.maxFrameBytes ?? 1024 * 1024;
-    this.#maxBacklogBytes = options.maxBacklogBytes ?? 8 * 1024 * 1024;
     this.#drops = new Drops(options.log ?? (() => undefined));
     this.#peers = new PeerTable(options.self().node);
     this.#dialer = new Dialer({
@@ -112,14 +89,35 @@ class SecureLinks<M> implements TlsLinks<M> {
       random: options.random ?? Math.random,
     });
     this.#bulk = new BulkLines(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
-    const up = (peer: NodeId, hello: Hello, host: string) => this.#events?.up(peer, hello, host);
-    this.#lanes = new Map([
-      [LINK_PROTOCOL, linkLane(this.#peers, this.#dialer, up, (peer) => this.#down(peer))],
-      [BULK_PROTOCOL, bulkLane(this.#peers, this.#bulk)],
-    ]);
-    this.#door = new JoinDoor(options.onJoin ?? null);
+    this.#side = this.#sideOf(options);
     this.#limit = new AcceptLimit(options.accept ?? defaultAccept);
     this.#server = createServer((socket) => this.#accept(socket));
+  }
+
+  #sideOf(options: TlsLinksOptions<M>): Side {
+    const up = (peer: NodeId, hello: Hello, host: string) => this.#events?.up(peer, hello, host);
+    return {
+      self: options.self,
+      judge: options.judge,
+      limits: {
+        maxFrameBytes: options.maxFrameBytes ?? 1024 * 1024,
+        maxBacklogBytes: options.maxBacklogBytes ?? 8 * 1024 * 1024,
+        helloMs: this.#timing.hello,
+        silentTicks: SILENT_TICKS,
+        lastMs: LAST_MS,
+      },
+      lanes: new Map([
+        [LINK_PROTOCOL, linkLane(this.#peers, this.#dialer, up, (peer) => this.#down(peer))],
+        [BULK_PROTOCOL, bulkLane(this.#peers, this.#bulk)],
+      ]),
+      door: new JoinDoor(options.onJoin ?? null),
+      held: this.#held,
+      drops: this.#drops,
+      hello: (to) => this.#hello(to),
+      refuse: (connection, code, sentence) => this.#refuse(connection, code, sentence),
+      refused: (by, code) => this.#events?.refused?.(by, code),
+      message: (from, value) => this.#message(from, value),
+    };
   }
 
   setIdentity(identity: LinkIdentity): void {
@@ -167,8 +165,9 @@ class SecureLinks<M> implements TlsLinks<M> {
       return;
     }
     const size = frame.length - HEADER_BYTES;
-    if (size > this.#maxFrameBytes) {
-      const told = `A message of ${size} bytes to ${to} was dropped: ${this.#maxFrameBytes} are allowed.`;
+    const { maxFrameBytes } = this.#side.limits;
+    if (size > maxFrameBytes) {
+      const told = `A message of ${size} bytes to ${to} was dropped: ${maxFrameBytes} are allowed.`;
       this.#drops.count('message too large', to, told);
       return;
     }
@@ -207,7 +206,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     this.#events = null;
     if (this.#ticks !== null) clearInterval(this.#ticks);
     this.#dialer.stop();
-    for (const connection of [...this.#held]) connection.close();
+    this.#held.closeAll();
     await this.#starting?.catch(() => undefined); // Told to whoever started it.
     if (this.#server.listening) await new Promise((resolve) => this.#server.close(resolve));
   }
@@ -221,7 +220,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     for (const connection of this.#peers.superfluous()) connection.close();
     for (const connection of this.#peers.all()) connection.tick();
     this.#bulk.tick();
-    this.#door.tick();
+    this.#side.door.tick();
     this.#dialer.tick();
   }
 
@@ -236,7 +235,9 @@ class SecureLinks<M> implements TlsLinks<M> {
     }
     const credentials = this.#credentials;
     const socket = secureDial(address, credentials, protocol);
-    this.#adopt(socket, credentials, { peer, address, protocol });
+    this.#held.dialled(
+      new Conversation(this.#side, socket, credentials, { peer, address, protocol }).connection,
+    );
   }
 
   #accept(raw: Socket): void {
@@ -247,8 +248,8 @@ class SecureLinks<M> implements TlsLinks<M> {
       raw.destroy();
       return;
     }
-    const [oldest] = this.#greeting;
-    if (oldest !== undefined && this.#greeting.size >= MAX_GREETING) {
+    const oldest = this.#held.inTheWay;
+    if (oldest !== null) {
       this.#drops.count(
         'too many without hello',
         from,
@@ -256,113 +257,11 @@ class SecureLinks<M> implements TlsLinks<M> {
       );
       oldest.close();
     }
-    const protocols = [...this.#lanes.keys(), ...(this.#door.isOpen ? [JOIN_PROTOCOL] : [])];
+    const { lanes, door } = this.#side;
+    const protocols = [...lanes.keys(), ...(door.isOpen ? [JOIN_PROTOCOL] : [])];
     const credentials = this.#credentials;
-    this.#greeting.add(this.#adopt(secureAccepted(raw, credentials, protocols), credentials, null));
-  }
-
-  /** @param dialled who was dialled, where and for what; null on a connection that was accepted */
-  #adopt(
-    socket: TLSSocket,
-    credentials: Credentials,
-    dialled: Readonly<{ peer: NodeId; address: Address; protocol: string }> | null,
-  ): Connection {
-    const direction: Direction = dialled === null ? 'accepted' : 'dialled';
-    const from = plainHost(socket.remoteAddress);
-    let source =
-      dialled === null
-        ? `a connection from ${from === '' ? 'nowhere' : from}`
-        : `${dialled.peer} at ${formatAddress(dialled.address)}`;
-    let peer: NodeId | null = null;
-    let certificate: Uint8Array = new Uint8Array();
-    let newcomer: FramedHandlers | null = null;
-    let over = false;
-    const lane = () => this.#lanes.get(dialled?.protocol ?? String(socket.alpnProtocol));
-
-    const connection = new Connection(
-      socket,
-      direction,
-      {
-        maxFrameBytes: this.#maxFrameBytes,
-        maxBacklogBytes: this.#maxBacklogBytes,
-        helloMs: this.#timing.hello,
-        silentTicks: SILENT_TICKS,
-        lastMs: LAST_MS,
-      },
-      {
-        secured: () => {
-          if (socket.alpnProtocol === JOIN_PROTOCOL && dialled === null) {
-            this.#greeting.delete(connection);
-            newcomer = this.#door.admit(socket, connection, credentials);
-            // Its host may have had nothing to say to it, and it is over already.
-            if (over) newcomer?.closed();
-            if (newcomer === null) this.#drops.count('too many newcomers', from, null);
-            return newcomer !== null;
-          }
-          const isOther = dialled !== null && socket.alpnProtocol !== dialled.protocol;
-          if (lane() === undefined || isOther) {
-            this.#drops.count('other protocol', source, `Closed ${source}: it does not speak PrintRaft.`);
-            return false;
-          }
-          const shown = peerCertificate(socket);
-          if (shown === null) {
-            this.#drops.count('no certificate', source, `Refused ${source}: it shows no certificate.`);
-            this.#refuse(connection, 'refused', 'it shows no certificate');
-            return true;
-          }
-          certificate = shown;
-          if (dialled !== null) connection.send(this.#hello(dialled.peer));
-          return true;
-        },
-        hello: (value) => {
-          this.#greeting.delete(connection);
-          const refusal = parseRefusal(value);
-          if (refusal !== null) {
-            this.#refusedBy(certificate, refusal, source);
-            return false;
-          }
-          const { self, judge } = this.#options;
-          const expected = dialled?.peer ?? null;
-          const result = checkHello(value, { self: self(), expected, certificate, judge });
-          if (!result.ok) {
-            const { reason, code, claimed, sentence } = result.refusal;
-            const who = claimed === '' ? source : `${source} (${quoted(claimed)})`;
-            this.#drops.count(reason, `${source} ${claimed}`, `Refused ${who}: ${sentence}.`);
-            this.#refuse(connection, code, sentence);
-            return true;
-          }
-          peer = result.hello.node;
-          source = peer;
-          if (dialled === null) connection.send(this.#hello(peer));
-          const host = plainHost(socket.remoteAddress);
-          lane()?.introduced(connection, result.hello, host, dialled?.address ?? null);
-          return true;
-        },
-        message: (value) => {
-          const refusal = peer === null ? null : parseRefusal(value);
-          if (newcomer !== null) newcomer.message(value);
-          else if (refusal === null) {
-            if (lane()?.hears(source) === true) this.#message(source, value);
-          } else {
-            this.#refusedBy(certificate, refusal, source);
-            connection.close();
-          }
-        },
-        fault: (fault) => this.#fault(fault, source, dialled === null),
-        closed: () => {
-          this.#greeting.delete(connection);
-          over = true;
-          newcomer?.closed();
-          lane()?.over(connection, direction, peer, dialled?.peer ?? null);
-        },
-        gone: () => {
-          this.#held.delete(connection);
-          this.#leaving.delete(connection);
-        },
-      },
-    );
-    this.#held.add(connection);
-    return connection;
+    const socket = secureAccepted(raw, credentials, protocols);
+    this.#held.accepted(new Conversation(this.#side, socket, credentials, null).connection);
   }
 
   #down(peer: NodeId): void {
@@ -375,22 +274,9 @@ class SecureLinks<M> implements TlsLinks<M> {
     return encodeFrame(helloFrame(self, this.#credentials.identity.chain, to));
   }
 
-  /** Closes it behind one frame that says why. */
   #refuse(connection: Connection, code: RefusalCode, sentence: string): void {
-    if (this.#leaving.size >= MAX_LEAVING) {
-      connection.close();
-      return;
-    }
-    this.#leaving.add(connection);
-    connection.end(encodeFrame(refusalFrame(code, sentence, this.#credentials.identity.chain)));
-  }
-
-  /** Anybody could say it: only of one who proves to be of this shop does anything follow. */
-  #refusedBy(certificate: Uint8Array, { code, sentence, chain }: Refusal, source: string): void {
-    const verdict = this.#options.judge(certificate, chain, null);
-    const told = `${source} refused this workstation (${code}): ${quoted(sentence)}.`;
-    this.#drops.count('refused by a peer', source, told);
-    this.#events?.refused?.(verdict.ok ? verdict.node : null, code);
+    const { chain } = this.#credentials.identity;
+    this.#held.end(connection, () => encodeFrame(refusalFrame(code, sentence, chain)));
   }
 
   #message(from: NodeId, value: unknown): void {
@@ -406,11 +292,5 @@ class SecureLinks<M> implements TlsLinks<M> {
     } catch {
       return null;
     }
-  }
-
-  #fault(fault: ConnectionFault, source: string, accepted: boolean): void {
-    // A peer that is switched off is no news.
-    if (!accepted && (fault === 'handshake failed' || fault === 'no hello in time')) return;
-    this.#drops.count(fault, source, `Closed ${source}: ${fault}.`);
   }
 }

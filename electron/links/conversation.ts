@@ -1,0 +1,173 @@
+/**
+ * What is said on one connection, from its handshake to its end. The protocol tells a newcomer, who is handed to the door, from a
+ * member. Of two members the one that dialled says hello first; the other answers with its own or with a refusal. Then come messages.
+ */
+import type { TLSSocket } from 'node:tls';
+import type { NodeId } from '../raft/types.ts';
+import { formatAddress, plainHost } from './address.ts';
+import {
+  Connection,
+  type ConnectionFault,
+  type ConnectionHandlers,
+  type ConnectionLimits,
+} from './connection.ts';
+import { type Drops, quoted } from './drops.ts';
+import type { HeldConnections } from './held.ts';
+import { checkHello } from './hello.ts';
+import type { JoinDoor } from './join-door.ts';
+import type { FramedHandlers } from './joins.ts';
+import type { Lane } from './lanes.ts';
+import type { Direction } from './peer-table.ts';
+import { parseRefusal, type Refusal } from './refusal.ts';
+import { type Credentials, JOIN_PROTOCOL, peerCertificate } from './secure.ts';
+import type { Address, Hello, Judge, RefusalCode } from './types.ts';
+
+/** Who was dialled, where and for what. */
+export type Dialled = Readonly<{ peer: NodeId; address: Address; protocol: string }>;
+
+/** This node's side of all its conversations. */
+export type Side = Readonly<{
+  self: () => Omit<Hello, 'link'>;
+  judge: Judge;
+  limits: ConnectionLimits;
+  /** By protocol. */
+  lanes: ReadonlyMap<string, Lane>;
+  door: JoinDoor;
+  held: HeldConnections;
+  drops: Drops;
+  /** This node's first frame to that one. */
+  hello: (to: NodeId) => Buffer;
+  /** Closes it behind one frame that says why. */
+  refuse: (connection: Connection, code: RefusalCode, sentence: string) => void;
+  /** This node was refused. @param by null: who said so does not prove to be of this shop */
+  refused: (by: NodeId | null, code: RefusalCode) => void;
+  message: (from: NodeId, value: unknown) => void;
+}>;
+
+export class Conversation implements ConnectionHandlers {
+  readonly connection: Connection;
+  readonly #side: Side;
+  readonly #socket: TLSSocket;
+  readonly #credentials: Credentials;
+  readonly #dialled: Dialled | null;
+  readonly #direction: Direction;
+  /** Where it was accepted from. */
+  readonly #from: string;
+  /** Who is at the other end, for people: an address, until a peer has introduced itself. */
+  #source: string;
+  #peer: NodeId | null = null;
+  #certificate: Uint8Array = new Uint8Array();
+  #newcomer: FramedHandlers | null = null;
+  #isOver = false;
+
+  /** @param credentials those of its handshake @param dialled null on a connection that was accepted */
+  constructor(side: Side, socket: TLSSocket, credentials: Credentials, dialled: Dialled | null) {
+    this.#side = side;
+    this.#socket = socket;
+    this.#credentials = credentials;
+    this.#dialled = dialled;
+    this.#direction = dialled === null ? 'accepted' : 'dialled';
+    this.#from = plainHost(socket.remoteAddress);
+    this.#source =
+      dialled === null
+        ? `a connection from ${this.#from === '' ? 'nowhere' : this.#from}`
+        : `${dialled.peer} at ${formatAddress(dialled.address)}`;
+    this.connection = new Connection(socket, this.#direction, side.limits, this);
+  }
+
+  secured(): boolean {
+    const [{ drops }, source, dialled] = [this.#side, this.#source, this.#dialled];
+    const { alpnProtocol } = this.#socket;
+    if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitNewcomer();
+    if (this.#lane() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
+      drops.count('other protocol', source, `Closed ${source}: it does not speak PrintRaft.`);
+      return false;
+    }
+    const shown = peerCertificate(this.#socket);
+    if (shown === null) {
+      drops.count('no certificate', source, `Refused ${source}: it shows no certificate.`);
+      this.#side.refuse(this.connection, 'refused', 'it shows no certificate');
+      return true;
+    }
+    this.#certificate = shown;
+    if (dialled !== null) this.connection.send(this.#side.hello(dialled.peer));
+    return true;
+  }
+
+  hello(value: unknown): boolean {
+    const { self, judge, held, drops } = this.#side;
+    held.greeted(this.connection);
+    const refusal = parseRefusal(value);
+    if (refusal !== null) {
+      this.#wasRefused(refusal);
+      return false;
+    }
+    const expected = this.#dialled?.peer ?? null;
+    const result = checkHello(value, { self: self(), expected, certificate: this.#certificate, judge });
+    if (result.ok) {
+      this.#introduced(result.hello);
+      return true;
+    }
+    const { reason, code, claimed, sentence } = result.refusal;
+    const who = claimed === '' ? this.#source : `${this.#source} (${quoted(claimed)})`;
+    drops.count(reason, `${this.#source} ${claimed}`, `Refused ${who}: ${sentence}.`);
+    this.#side.refuse(this.connection, code, sentence);
+    return true;
+  }
+
+  message(value: unknown): void {
+    if (this.#newcomer !== null) return this.#newcomer.message(value);
+    const refusal = this.#peer === null ? null : parseRefusal(value);
+    if (refusal !== null) {
+      this.#wasRefused(refusal);
+      this.connection.close();
+    } else if (this.#lane()?.hears(this.#source) === true) this.#side.message(this.#source, value);
+  }
+
+  fault(fault: ConnectionFault): void {
+    // A peer that is switched off is no news.
+    if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'no hello in time')) return;
+    this.#side.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
+  }
+
+  closed(): void {
+    this.#side.held.greeted(this.connection);
+    this.#isOver = true;
+    this.#newcomer?.closed();
+    this.#lane()?.over(this.connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
+  }
+
+  gone(): void {
+    this.#side.held.gone(this.connection);
+  }
+
+  #lane(): Lane | undefined {
+    return this.#side.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
+  }
+
+  #admitNewcomer(): boolean {
+    const { held, door, drops } = this.#side;
+    held.greeted(this.connection);
+    this.#newcomer = door.admit(this.#socket, this.connection, this.#credentials);
+    if (this.#newcomer === null) drops.count('too many newcomers', this.#from, null);
+    // Its host may have had nothing to say to it, and it is over already.
+    else if (this.#isOver) this.#newcomer.closed();
+    return this.#newcomer !== null;
+  }
+
+  #introduced(hello: Hello): void {
+    this.#peer = hello.node;
+    this.#source = hello.node;
+    if (this.#dialled === null) this.connection.send(this.#side.hello(hello.node));
+    const host = plainHost(this.#socket.remoteAddress);
+    this.#lane()?.introduced(this.connection, hello, host, this.#dialled?.address ?? null);
+  }
+
+  /** Anybody could say it: only of one who proves to be of this shop does anything follow. */
+  #wasRefused({ code, sentence, chain }: Refusal): void {
+    const verdict = this.#side.judge(this.#certificate, chain, null);
+    const told = `${this.#source} refused this workstation (${code}): ${quoted(sentence)}.`;
+    this.#side.drops.count('refused by a peer', this.#source, told);
+    this.#side.refused(verdict.ok ? verdict.node : null, code);
+  }
+}

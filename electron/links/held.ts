@@ -1,0 +1,51 @@
+/** The connections that hold a socket, and how many of them strangers can have waiting. */
+import type { Connection } from './connection.ts';
+
+/** Connections accepted and not yet introduced, the handshake included; one more closes the oldest of them. */
+export const MAX_GREETING = 64;
+/** Refused ones whose last frame is under way; further ones go without. */
+const MAX_LEAVING = 64;
+
+export class HeldConnections {
+  readonly #all = new Set<Connection>();
+  /** In the order they came. */
+  readonly #greeting = new Set<Connection>();
+  /** Those of which only a last frame is left. */
+  readonly #leaving = new Set<Connection>();
+
+  /** The one to close before another is accepted; null while there is room. */
+  get inTheWay(): Connection | null {
+    const [oldest = null] = this.#greeting;
+    return this.#greeting.size >= MAX_GREETING ? oldest : null;
+  }
+
+  dialled(connection: Connection): void {
+    this.#all.add(connection);
+  }
+
+  accepted(connection: Connection): void {
+    this.#all.add(connection);
+    this.#greeting.add(connection);
+  }
+
+  /** No hello is awaited of it any more. */
+  greeted(connection: Connection): void {
+    this.#greeting.delete(connection);
+  }
+
+  /** Closes it behind a last frame, or without where too many are leaving. */
+  end(connection: Connection, last: () => Buffer): void {
+    if (this.#leaving.size >= MAX_LEAVING) return connection.close();
+    this.#leaving.add(connection);
+    connection.end(last());
+  }
+
+  gone(connection: Connection): void {
+    this.#all.delete(connection);
+    this.#leaving.delete(connection);
+  }
+
+  closeAll(): void {
+    for (const connection of [...this.#all]) connection.close();
+  }
+}
