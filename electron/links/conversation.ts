@@ -25,8 +25,8 @@ import type { Address, Hello, Judge, RefusalCode } from './types.ts';
 /** Who was dialled, where and for what. */
 export type Dialled = Readonly<{ peer: NodeId; address: Address; protocol: string }>;
 
-/** This node's side of all its conversations. */
-export type Side = Readonly<{
+/** This node's end of all its conversations. */
+export type OwnEnd = Readonly<{
   self: () => Omit<Hello, 'link'>;
   judge: Judge;
   limits: ConnectionLimits;
@@ -36,22 +36,33 @@ export type Side = Readonly<{
   held: HeldConnections;
   drops: Drops;
   /** This node's first frame to that one. */
-  hello: (to: NodeId) => Buffer;
+  helloTo: (peer: NodeId) => Buffer;
   /** Closes it behind one frame that says why. */
   refuse: (connection: Connection, code: RefusalCode, sentence: string) => void;
   /** This node was refused. @param by null: who said so does not prove to be of this shop */
-  refused: (by: NodeId | null, code: RefusalCode) => void;
-  message: (from: NodeId, value: unknown) => void;
+  onRefused: (by: NodeId | null, code: RefusalCode) => void;
+  /** What a peer said that has introduced itself. */
+  deliver: (from: NodeId, value: unknown) => void;
 }>;
 
-export class Conversation implements ConnectionHandlers {
-  readonly connection: Connection;
-  readonly #side: Side;
+/** Takes over a socket whose handshake has begun, until it is closed or `held` closes it. @param dialled null: it was accepted */
+export function converse(
+  own: OwnEnd,
+  socket: TLSSocket,
+  credentials: Credentials,
+  dialled: Dialled | null,
+): void {
+  new Conversation(own, socket, credentials, dialled);
+}
+
+class Conversation implements ConnectionHandlers {
+  readonly #connection: Connection;
+  readonly #own: OwnEnd;
   readonly #socket: TLSSocket;
   readonly #credentials: Credentials;
   readonly #dialled: Dialled | null;
   readonly #direction: Direction;
-  /** Where it was accepted from. */
+  /** Of the other end, on a connection that was accepted. */
   readonly #from: string;
   /** Who is at the other end, for people: an address, until a peer has introduced itself. */
   #source: string;
@@ -60,9 +71,8 @@ export class Conversation implements ConnectionHandlers {
   #newcomer: FramedHandlers | null = null;
   #isOver = false;
 
-  /** @param credentials those of its handshake @param dialled null on a connection that was accepted */
-  constructor(side: Side, socket: TLSSocket, credentials: Credentials, dialled: Dialled | null) {
-    this.#side = side;
+  constructor(own: OwnEnd, socket: TLSSocket, credentials: Credentials, dialled: Dialled | null) {
+    this.#own = own;
     this.#socket = socket;
     this.#credentials = credentials;
     this.#dialled = dialled;
@@ -72,11 +82,14 @@ export class Conversation implements ConnectionHandlers {
       dialled === null
         ? `a connection from ${this.#from === '' ? 'nowhere' : this.#from}`
         : `${dialled.peer} at ${formatAddress(dialled.address)}`;
-    this.connection = new Connection(socket, this.#direction, side.limits, this);
+    this.#connection = new Connection(socket, this.#direction, own.limits, this);
+    own.held.add(this.#connection, this.#direction);
   }
 
   secured(): boolean {
-    const [{ drops }, source, dialled] = [this.#side, this.#source, this.#dialled];
+    const { drops } = this.#own;
+    const source = this.#source;
+    const dialled = this.#dialled;
     const { alpnProtocol } = this.#socket;
     if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitNewcomer();
     if (this.#lane() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
@@ -86,17 +99,17 @@ export class Conversation implements ConnectionHandlers {
     const shown = peerCertificate(this.#socket);
     if (shown === null) {
       drops.count('no certificate', source, `Refused ${source}: it shows no certificate.`);
-      this.#side.refuse(this.connection, 'refused', 'it shows no certificate');
+      this.#own.refuse(this.#connection, 'refused', 'it shows no certificate');
       return true;
     }
     this.#certificate = shown;
-    if (dialled !== null) this.connection.send(this.#side.hello(dialled.peer));
+    if (dialled !== null) this.#connection.send(this.#own.helloTo(dialled.peer));
     return true;
   }
 
   hello(value: unknown): boolean {
-    const { self, judge, held, drops } = this.#side;
-    held.greeted(this.connection);
+    const { self, judge, held, drops } = this.#own;
+    held.stopAwaiting(this.#connection);
     const refusal = parseRefusal(value);
     if (refusal !== null) {
       this.#wasRefused(refusal);
@@ -111,44 +124,45 @@ export class Conversation implements ConnectionHandlers {
     const { reason, code, claimed, sentence } = result.refusal;
     const who = claimed === '' ? this.#source : `${this.#source} (${quoted(claimed)})`;
     drops.count(reason, `${this.#source} ${claimed}`, `Refused ${who}: ${sentence}.`);
-    this.#side.refuse(this.connection, code, sentence);
+    this.#own.refuse(this.#connection, code, sentence);
     return true;
   }
 
   message(value: unknown): void {
     if (this.#newcomer !== null) return this.#newcomer.message(value);
-    const refusal = this.#peer === null ? null : parseRefusal(value);
+    if (this.#peer === null) return;
+    const refusal = parseRefusal(value);
     if (refusal !== null) {
       this.#wasRefused(refusal);
-      this.connection.close();
-    } else if (this.#lane()?.hears(this.#source) === true) this.#side.message(this.#source, value);
+      this.#connection.close();
+    } else if (this.#lane()?.hears(this.#peer) === true) this.#own.deliver(this.#peer, value);
   }
 
   fault(fault: ConnectionFault): void {
     // A peer that is switched off is no news.
     if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'no hello in time')) return;
-    this.#side.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
+    this.#own.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
   }
 
   closed(): void {
-    this.#side.held.greeted(this.connection);
+    this.#own.held.stopAwaiting(this.#connection);
     this.#isOver = true;
     this.#newcomer?.closed();
-    this.#lane()?.over(this.connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
+    this.#lane()?.over(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
   }
 
   gone(): void {
-    this.#side.held.gone(this.connection);
+    this.#own.held.gone(this.#connection);
   }
 
   #lane(): Lane | undefined {
-    return this.#side.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
+    return this.#own.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
   }
 
   #admitNewcomer(): boolean {
-    const { held, door, drops } = this.#side;
-    held.greeted(this.connection);
-    this.#newcomer = door.admit(this.#socket, this.connection, this.#credentials);
+    const { held, door, drops } = this.#own;
+    held.stopAwaiting(this.#connection);
+    this.#newcomer = door.admit(this.#socket, this.#connection, this.#credentials);
     if (this.#newcomer === null) drops.count('too many newcomers', this.#from, null);
     // Its host may have had nothing to say to it, and it is over already.
     else if (this.#isOver) this.#newcomer.closed();
@@ -158,16 +172,16 @@ export class Conversation implements ConnectionHandlers {
   #introduced(hello: Hello): void {
     this.#peer = hello.node;
     this.#source = hello.node;
-    if (this.#dialled === null) this.connection.send(this.#side.hello(hello.node));
+    if (this.#dialled === null) this.#connection.send(this.#own.helloTo(hello.node));
     const host = plainHost(this.#socket.remoteAddress);
-    this.#lane()?.introduced(this.connection, hello, host, this.#dialled?.address ?? null);
+    this.#lane()?.introduced(this.#connection, hello, host, this.#dialled?.address ?? null);
   }
 
   /** Anybody could say it: only of one who proves to be of this shop does anything follow. */
   #wasRefused({ code, sentence, chain }: Refusal): void {
-    const verdict = this.#side.judge(this.#certificate, chain, null);
+    const verdict = this.#own.judge(this.#certificate, chain, null);
     const told = `${this.#source} refused this workstation (${code}): ${quoted(sentence)}.`;
-    this.#side.drops.count('refused by a peer', this.#source, told);
-    this.#side.refused(verdict.ok ? verdict.node : null, code);
+    this.#own.drops.count('refused by a peer', this.#source, told);
+    this.#own.onRefused(verdict.ok ? verdict.node : null, code);
   }
 }

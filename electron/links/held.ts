@@ -1,5 +1,6 @@
-/** The connections that hold a socket, and how many of them strangers can have waiting. */
+/** The connections that hold a socket, and how many of them may be on their way in or out. */
 import type { Connection } from './connection.ts';
+import type { Direction } from './peer-table.ts';
 
 /** Connections accepted and not yet introduced, the handshake included; one more closes the oldest of them. */
 export const MAX_GREETING = 64;
@@ -13,23 +14,21 @@ export class HeldConnections {
   /** Those of which only a last frame is left. */
   readonly #leaving = new Set<Connection>();
 
-  /** The one to close before another is accepted; null while there is room. */
-  get inTheWay(): Connection | null {
-    const [oldest = null] = this.#greeting;
-    return this.#greeting.size >= MAX_GREETING ? oldest : null;
+  /** To be called before a connection is accepted. True: the oldest that has not introduced itself was closed for it. */
+  makeRoom(): boolean {
+    if (this.#greeting.size < MAX_GREETING) return false;
+    const [oldest] = this.#greeting;
+    oldest?.close();
+    return true;
   }
 
-  dialled(connection: Connection): void {
+  add(connection: Connection, direction: Direction): void {
     this.#all.add(connection);
-  }
-
-  accepted(connection: Connection): void {
-    this.#all.add(connection);
-    this.#greeting.add(connection);
+    if (direction === 'accepted') this.#greeting.add(connection);
   }
 
   /** No hello is awaited of it any more. */
-  greeted(connection: Connection): void {
+  stopAwaiting(connection: Connection): void {
     this.#greeting.delete(connection);
   }
 

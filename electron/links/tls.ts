@@ -9,7 +9,7 @@ import { AcceptLimit } from './accept-limit.ts';
 import { assertLinkAddress, LinkAddressError, LinkListenError, listenError, plainHost } from './address.ts';
 import { BulkLines } from './bulk-lines.ts';
 import type { Connection } from './connection.ts';
-import { Conversation, type Side } from './conversation.ts';
+import { converse, type OwnEnd } from './conversation.ts';
 import { Dialer } from './dialer.ts';
 import { Drops, quoted } from './drops.ts';
 import { encodeFrame, FrameEncoder, HEADER_BYTES } from './frames.ts';
@@ -63,7 +63,7 @@ class SecureLinks<M> implements TlsLinks<M> {
   readonly #dialer: Dialer;
   readonly #bulk: BulkLines;
   readonly #held = new HeldConnections();
-  readonly #side: Side;
+  readonly #own: OwnEnd;
   readonly #limit: AcceptLimit;
   readonly #server: Server;
   #credentials: Credentials;
@@ -89,12 +89,12 @@ class SecureLinks<M> implements TlsLinks<M> {
       random: options.random ?? Math.random,
     });
     this.#bulk = new BulkLines(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
-    this.#side = this.#sideOf(options);
+    this.#own = this.#ownEnd(options);
     this.#limit = new AcceptLimit(options.accept ?? defaultAccept);
     this.#server = createServer((socket) => this.#accept(socket));
   }
 
-  #sideOf(options: TlsLinksOptions<M>): Side {
+  #ownEnd(options: TlsLinksOptions<M>): OwnEnd {
     const up = (peer: NodeId, hello: Hello, host: string) => this.#events?.up(peer, hello, host);
     return {
       self: options.self,
@@ -113,10 +113,10 @@ class SecureLinks<M> implements TlsLinks<M> {
       door: new JoinDoor(options.onJoin ?? null),
       held: this.#held,
       drops: this.#drops,
-      hello: (to) => this.#hello(to),
+      helloTo: (peer) => this.#hello(peer),
       refuse: (connection, code, sentence) => this.#refuse(connection, code, sentence),
-      refused: (by, code) => this.#events?.refused?.(by, code),
-      message: (from, value) => this.#message(from, value),
+      onRefused: (by, code) => this.#events?.refused?.(by, code),
+      deliver: (from, value) => this.#message(from, value),
     };
   }
 
@@ -165,7 +165,7 @@ class SecureLinks<M> implements TlsLinks<M> {
       return;
     }
     const size = frame.length - HEADER_BYTES;
-    const { maxFrameBytes } = this.#side.limits;
+    const { maxFrameBytes } = this.#own.limits;
     if (size > maxFrameBytes) {
       const told = `A message of ${size} bytes to ${to} was dropped: ${maxFrameBytes} are allowed.`;
       this.#drops.count('message too large', to, told);
@@ -220,7 +220,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     for (const connection of this.#peers.superfluous()) connection.close();
     for (const connection of this.#peers.all()) connection.tick();
     this.#bulk.tick();
-    this.#side.door.tick();
+    this.#own.door.tick();
     this.#dialer.tick();
   }
 
@@ -235,9 +235,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     }
     const credentials = this.#credentials;
     const socket = secureDial(address, credentials, protocol);
-    this.#held.dialled(
-      new Conversation(this.#side, socket, credentials, { peer, address, protocol }).connection,
-    );
+    converse(this.#own, socket, credentials, { peer, address, protocol });
   }
 
   #accept(raw: Socket): void {
@@ -248,20 +246,18 @@ class SecureLinks<M> implements TlsLinks<M> {
       raw.destroy();
       return;
     }
-    const oldest = this.#held.inTheWay;
-    if (oldest !== null) {
+    if (this.#held.makeRoom()) {
       this.#drops.count(
         'too many without hello',
         from,
         `More than ${MAX_GREETING} connections were open without having introduced themselves.`,
       );
-      oldest.close();
     }
-    const { lanes, door } = this.#side;
+    const { lanes, door } = this.#own;
     const protocols = [...lanes.keys(), ...(door.isOpen ? [JOIN_PROTOCOL] : [])];
     const credentials = this.#credentials;
     const socket = secureAccepted(raw, credentials, protocols);
-    this.#held.accepted(new Conversation(this.#side, socket, credentials, null).connection);
+    converse(this.#own, socket, credentials, null);
   }
 
   #down(peer: NodeId): void {
