@@ -27,6 +27,7 @@ import { tellingDone } from './store/telling.ts';
 import { tellLeft } from './store/tell-left.ts';
 import { unanswered } from './store/unanswered.ts';
 import { prepareTrans } from './store/trans.ts';
+import { followTrends } from './store/trends.ts';
 import { followSlow } from './store/slow-pendings.ts';
 import { applyTheme, useTheme } from './store/theme.ts';
 import './styles/index.css';
@@ -49,6 +50,7 @@ const transport = createTransport({
   },
 });
 followFreshness(useReplica);
+followTrends(useReplica);
 followSlow(usePendings);
 void followShop(useReplica).then(() => {
   void startDrafts();

@@ -6,7 +6,7 @@ const now = createNow();
 
 /** The time, three times a minute: one timer for the whole page. */
 export function useNow(): number {
-  return useSyncExternalStore(now.subscribe, now.get);
+  return useSyncExternalStore(now.subscribe, now.get, now.get);
 }
 
 /** A moment as the time of day or the date. */

@@ -1,18 +1,14 @@
 import { ChevronRight } from 'lucide-react';
-import type { Health, Member, Times } from '../../../shared/contract/health.ts';
+import type { Health, Member } from '../../../shared/contract/health.ts';
 import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
+import { Charts } from './charts.tsx';
 
 /** For who knows Raft: its own words, and they stand nowhere else. */
 export function Details({ health }: Readonly<{ health: Health }>) {
-  const { t, number, megabytes } = useWords();
+  const { t, number } = useWords();
   const index = useReplica((replica) => replica.index);
   const { details, members } = health;
-  const { quickness, waiting } = details;
-  const times = (of: Times) =>
-    of === null
-      ? t('shop.details.none')
-      : t('shop.details.times', { median: number(of.medianMs), worst: number(of.worstMs) });
   const drops = Object.entries(details.drops).filter(([, count]) => count > 0);
   return (
     <details className="details" role="group" aria-label={t('shop.details.title')}>
@@ -21,6 +17,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
         {t('shop.details.title')}
       </summary>
       <div className="details-body">
+        <Charts details={details} />
         <dl className="facts">
           <Fact name={t('shop.details.node')} value={details.node} />
           <Fact name={t('shop.details.role')} value={details.role} />
@@ -37,22 +34,6 @@ export function Details({ health }: Readonly<{ health: Health }>) {
           <Fact
             name={t('shop.details.damaged')}
             value={t(details.damaged ? 'shop.details.damagedYes' : 'shop.details.damagedNo')}
-          />
-          <Fact name={t('shop.details.write')} value={times(quickness.write)} />
-          <Fact name={t('shop.details.disk')} value={times(quickness.disk)} />
-          <Fact
-            name={t('shop.details.delay')}
-            value={t('shop.details.ms', { ms: number(quickness.delayMs) })}
-          />
-          <Fact name={t('shop.details.memory')} value={megabytes(details.residentBytes)} />
-          <Fact
-            name={t('shop.details.waiting')}
-            value={t('shop.details.waitingFor', {
-              answer: number(waiting.answer),
-              append: number(waiting.append),
-              disk: number(waiting.disk),
-              apply: number(waiting.apply),
-            })}
           />
           <Fact name={t('shop.details.cluster')} value={details.clusterId} />
           <Fact name={t('shop.details.digest')} value={details.digest} />

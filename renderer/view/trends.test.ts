@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import type { Health } from '../../shared/contract/health.ts';
+import { aHealth } from '../testing/records.ts';
+import { MEGABYTE, NO_TRENDS, seriesOf, STEP_MS, STEPS, withHealth } from './trends.ts';
+
+type Told = readonly [at: number, details?: Partial<Health['details']>];
+
+function after(...told: readonly Told[]) {
+  const health = aHealth();
+  return told.reduce(
+    (trends, [at, details]) =>
+      withHealth(trends, { ...health, details: { ...health.details, ...details } }, at),
+    NO_TRENDS,
+  );
+}
+const holding = (megabytes: number) => ({ residentBytes: megabytes * MEGABYTE });
+
+describe('the trends of a workstation', () => {
+  it('have its median times, its longest delay, its longest queue, and its memory', () => {
+    const quickness = { write: { medianMs: 4, worstMs: 90 }, disk: null, delayMs: 12 };
+    const waiting = { answer: 1, append: 2, disk: 4, apply: 8 };
+    expect(after([0, { quickness, waiting, ...holding(80) }]).samples).toEqual([
+      { rate: null, write: 4, disk: null, delay: 12, waiting: 8, memory: 80 },
+    ]);
+  });
+
+  it('take one sample a step, however often it tells', () => {
+    const trends = after([0, holding(1)], [STEP_MS - 1, holding(2)], [STEP_MS, holding(3)]);
+    expect(seriesOf(trends, 'memory', 0)).toEqual([1, 3]);
+  });
+
+  it('tell changes a second by the time that has passed', () => {
+    const trends = after(
+      [0, { appliedIndex: 100 }],
+      [2_500, { appliedIndex: 150 }],
+      [4_000, { appliedIndex: 150 }],
+    );
+    expect(seriesOf(trends, 'rate', 0)).toEqual([null, 20, 0]);
+  });
+
+  it('tell none across a gap, nor where it has fewer than before', () => {
+    const trends = after(
+      [0, { appliedIndex: 1 }],
+      [2 * STEP_MS, { appliedIndex: 9 }],
+      [3 * STEP_MS, { appliedIndex: 5 }],
+    );
+    expect(seriesOf(trends, 'rate', 0)).toEqual([null, null, null, null]);
+  });
+
+  it('have a gap for as long as it told nothing, and forget what is older than five minutes', () => {
+    expect(seriesOf(after([0, holding(1)], [3 * STEP_MS, holding(2)]), 'memory', 0)).toEqual([
+      1,
+      null,
+      null,
+      2,
+    ]);
+    const aYear = 365 * 86_400_000;
+    const memory = seriesOf(after([0, holding(1)], [aYear, holding(2)]), 'memory', 0);
+    expect(memory).toEqual([...Array<null>(STEPS - 1).fill(null), 2]);
+  });
+
+  it('end in a gap once it has fallen silent', () => {
+    const trends = after([0, holding(1)]);
+    expect(seriesOf(trends, 'memory', STEP_MS)).toEqual([1]);
+    expect(seriesOf(trends, 'memory', 3 * STEP_MS)).toEqual([1, null, null]);
+  });
+
+  it('tell no changes a second of what came all at once', () => {
+    const trends = after([STEP_MS - 1, { appliedIndex: 1 }], [STEP_MS, { appliedIndex: 900 }]);
+    expect(seriesOf(trends, 'rate', 0)).toEqual([null, null]);
+  });
+
+  it('begin anew in another shop, and are none without one', () => {
+    const trends = after([0, holding(1)], [STEP_MS, { ...holding(2), clusterId: 'another' }]);
+    expect(seriesOf(trends, 'memory', 0)).toEqual([2]);
+    expect(withHealth(trends, { ...aHealth(), mode: 'noShop' }, 2 * STEP_MS)).toEqual(NO_TRENDS);
+  });
+
+  it('go on where the clock is set back', () => {
+    const trends = after([3_600_000, holding(1)], [0, holding(2)], [STEP_MS, holding(3)]);
+    expect(seriesOf(trends, 'memory', 0)).toEqual([1, null, 2, 3]);
+  });
+});
