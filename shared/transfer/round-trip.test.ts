@@ -79,7 +79,8 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
       for (const name of ['filament', 'printers'] as const) bringIn(name, csvOf(name, shop), plenty);
       const full = csvOf('spools', fullReels(shop));
       expect(bringIn('spools', full, plenty).errors).toEqual([]);
-      send(stockFor(shop), plenty);
+      const ordered = withoutRetiredSpools(shop);
+      send(stockFor(ordered), plenty);
       const [header = '', ...rows] = csvOf('jobs', shop).split('\r\n');
       const open = [
         header,
@@ -87,7 +88,7 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
       ].join('\r\n');
       expect(bringIn('jobs', open, plenty).errors).toEqual([]);
       const leave = ['Status', 'Copies', 'Copies done'];
-      expect(userFields('jobs', plenty, leave)).toEqual(userFields('jobs', shop, leave));
+      expect(userFields('jobs', plenty, leave)).toEqual(userFields('jobs', ordered, leave));
       for (const { id, status, copies, done } of plenty.jobs.values()) {
         const there = shop.jobs.get(id);
         expect({ id, status, copies, done }).toEqual({
@@ -99,6 +100,46 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
     { numRuns: 100 },
   );
 });
+
+it('a job whose spool ran out and was thrown away comes over asking for one like it, and only once', () => {
+  const reel = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 9, remainingMg: 9 };
+  const shop = shopOf([
+    { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
+    { type: 'spool.create', id: 'empty', ...reel },
+    { type: 'spool.create', id: 'next', ...reel },
+    { type: 'job.create', id: 'J', spool: 'empty', file: 'a.gcode', weightMg: 5 },
+    { type: 'job.start', id: 'J', printer: 'P', anyway: true },
+    { type: 'job.changeSpool', id: 'J', spool: 'next', usedMg: 2 },
+    { type: 'spool.retire', id: 'empty' },
+  ]);
+  const other = new Tables();
+  for (const name of ['filament', 'printers', 'spools', 'jobs'] as const)
+    expect(bringIn(name, csvOf(name, shop), other).errors).toEqual([]);
+  expect(other.jobs.get('J')).toMatchObject({
+    status: 'Queued',
+    spool: null,
+    material: 'PLA',
+    colour: 'Red',
+  });
+  for (const either of [shop, other])
+    expect(planCsv('jobs', csvOf('jobs', shop), either)).toMatchObject({ commands: [], errors: [] });
+  // Whoever orders from a retired spool has made a mistake, and is told.
+  expect(planCsv('jobs', 'File,Weight (g),Spool\nb.gcode,0.001,empty', other).errors).toMatchObject([
+    { message: 'The spool empty is retired.' },
+  ]);
+});
+
+/** The jobs of a shop, where those that name a retired spool ask for its material and colour instead. */
+function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
+  const ordered = new Tables();
+  for (const job of jobs.values()) {
+    const spool = spools.get(job.spool ?? '');
+    const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+    const entity = kind ? { ...job, spool: null, material: kind.material, colour: kind.colour } : job;
+    ordered.commit([{ table: 'jobs', id: job.id, entity }]);
+  }
+  return ordered;
+}
 
 /** Spools of whatever open jobs ask for. */
 const stockFor = ({ jobs }: Shop) =>

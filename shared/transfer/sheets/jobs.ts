@@ -61,6 +61,16 @@ function* rows(shop: State, past: boolean): Generator<Job> {
   if (past) yield* filed(shop.archive.jobs);
 }
 
+/**
+ * A job that was printing may name a spool that has run out and was thrown away since. Nothing can be ordered from
+ * that: one like it will do, as when its print fails (`failJob`).
+ */
+function withSpoolToHave(row: Partial<Job>, { spools, filaments }: State): Partial<Job> {
+  const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
+  const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
+  return kind === undefined ? row : { ...row, spool: null, material: kind.material, colour: kind.colour };
+}
+
 function planNew(given: Partial<Job>): RowPlan {
   const { copies = 1, done = 0, status = 'Queued', held } = given;
   const flaws: Flaw[] = [];
@@ -84,8 +94,8 @@ export const jobSheet: Sheet = {
   plan(given, shop): RowPlan {
     const row = given as Partial<Job>;
     const job = row.id === undefined ? undefined : (shop.jobs.get(row.id) ?? shop.archive.jobs.get(row.id));
-    if (job === undefined) return planNew(row);
-    const edit = edited('job.edit', given, job);
+    if (job === undefined) return planNew(withSpoolToHave(row, shop));
+    const edit = edited('job.edit', row.spool === job.spool ? row : withSpoolToHave(row, shop), job);
     const flaws: Flaw[] = [...edit.flaws];
     if (row.status !== undefined && isOver({ status: row.status }) && !isOver(job))
       flaws.push({ field: 'status', ...said('notByFile') });
