@@ -40,6 +40,7 @@ const EXAMPLES: FileFlaws = {
   ...{ totalStays: {}, moreThanTotal: {}, slotAlone: {}, notByFile: {}, fullUnknown: {} },
   inPrinter: { printer: 'P-1' },
   jobOver: { status: 'Done' },
+  spoolGone: { spool: 'S-1', wanted: 'PLA Red' },
   noneLeft: { done: 3, copies: 3 },
   knownFilament: { product: 'Prusament PLA Red', id: 'F-1' },
   noFilament: { number: '17' },

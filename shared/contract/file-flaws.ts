@@ -68,6 +68,7 @@ type Plain = Readonly<{
   inPrinter: Readonly<{ printer: string }>;
   jobOver: Readonly<{ status: string }>;
   noneLeft: Readonly<{ done: number; copies: number }>;
+  spoolGone: Readonly<{ spool: string; wanted: string }>;
   notByFile: None;
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;

@@ -53,11 +53,12 @@ export class Planning {
     const plan = this.#sheet.plan(given, this.#rehearsal.shop);
     for (const { field, ...why } of plan.flaws) this.#wrong(row, field, why);
     if (plan.flaws.length > 0) return;
-    if (plan.leave !== undefined) {
-      const { field, ...why } = plan.leave;
+    const told = plan.leave ?? plan.warning;
+    if (told !== undefined) {
+      const { field, ...why } = told;
       this.#warnings.push(rowError(this.#sheet, row, field, why));
-      return;
     }
+    if (plan.leave !== undefined) return;
     const before = this.#rehearsal.commands.length;
     const id = this.#make(row, plan);
     if (id === null || !this.#all(row, plan.after(id))) return;

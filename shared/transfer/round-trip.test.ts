@@ -101,7 +101,7 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
   );
 });
 
-it('a job whose spool ran out and was thrown away comes over asking for one like it, and only once', () => {
+describe('a job whose spool ran out and was thrown away while it printed', () => {
   const reel = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 9, remainingMg: 9 };
   const shop = shopOf([
     { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
@@ -112,30 +112,63 @@ it('a job whose spool ran out and was thrown away comes over asking for one like
     { type: 'job.changeSpool', id: 'J', spool: 'next', usedMg: 2 },
     { type: 'spool.retire', id: 'empty' },
   ]);
-  const other = new Tables();
-  for (const name of ['filament', 'printers', 'spools', 'jobs'] as const)
-    expect(bringIn(name, csvOf(name, shop), other).errors).toEqual([]);
-  expect(other.jobs.get('J')).toMatchObject({
-    status: 'Queued',
-    spool: null,
-    material: 'PLA',
-    colour: 'Red',
+  const jobs = csvOf('jobs', shop);
+  const refused = [{ message: 'The spool empty is retired.' }];
+  function withItsStock(): Tables {
+    const other = new Tables();
+    for (const name of ['filament', 'printers', 'spools'] as const) bringIn(name, csvOf(name, shop), other);
+    return other;
+  }
+
+  it('comes over asking for one like it, which is told', () => {
+    const other = withItsStock();
+    expect(bringIn('jobs', jobs, other)).toMatchObject({
+      errors: [],
+      warnings: [{ line: 2, message: 'the spool empty is retired: the job asks for PLA Red instead' }],
+    });
+    expect(other.jobs.get('J')).toMatchObject({
+      status: 'Queued',
+      spool: null,
+      material: 'PLA',
+      colour: 'Red',
+    });
   });
-  for (const either of [shop, other])
-    expect(planCsv('jobs', csvOf('jobs', shop), either)).toMatchObject({ commands: [], errors: [] });
-  // Whoever orders from a retired spool has made a mistake, and is told.
-  expect(planCsv('jobs', 'File,Weight (g),Spool\nb.gcode,0.001,empty', other).errors).toMatchObject([
-    { message: 'The spool empty is retired.' },
-  ]);
+
+  it('says nothing new the second time, in either shop', () => {
+    const other = withItsStock();
+    bringIn('jobs', jobs, other);
+    for (const either of [shop, other])
+      expect(planCsv('jobs', jobs, either)).toMatchObject({ commands: [], errors: [], warnings: [] });
+  });
+
+  it('keeps the material that its row names', () => {
+    const petg = 'File,Weight (g),Spool,Material,Status\nb.gcode,0.001,empty,PETG,Running';
+    expect(planCsv('jobs', petg, withItsStock()).errors).toMatchObject([
+      { why: { params: { refusal: { code: 'insufficientStock', params: { material: 'PETG' } } } } },
+    ]);
+  });
+
+  it('does not lose a spool that it was given since', () => {
+    const other = withItsStock();
+    bringIn('jobs', jobs, other);
+    send([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
+    expect(planCsv('jobs', jobs, other).errors).toMatchObject(refused);
+  });
+
+  it('is no excuse for a new order from a retired spool', () => {
+    const order = 'File,Weight (g),Spool\nb.gcode,0.001,empty';
+    expect(planCsv('jobs', order, withItsStock()).errors).toMatchObject(refused);
+  });
 });
 
-/** The jobs of a shop, where those that name a retired spool ask for its material and colour instead. */
+/** The jobs of a shop, where those that name a retired spool ask for their material, or else for the spool's. */
 function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
   const ordered = new Tables();
   for (const job of jobs.values()) {
     const spool = spools.get(job.spool ?? '');
     const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-    const entity = kind ? { ...job, spool: null, material: kind.material, colour: kind.colour } : job;
+    const { material, colour } = job.material === null && kind ? kind : job;
+    const entity = kind ? { ...job, spool: null, material, colour } : job;
     ordered.commit([{ table: 'jobs', id: job.id, entity }]);
   }
   return ordered;

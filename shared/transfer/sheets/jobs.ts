@@ -6,6 +6,7 @@
 import { said } from '../../contract/file-flaws.ts';
 import { JOB_STATUSES, type Job, type State } from '../../domain/model.ts';
 import { isOver } from '../../domain/indexes.ts';
+import { isSameSource } from '../../domain/promises.ts';
 import { inQueueOrder } from '../../domain/queue.ts';
 import { filed } from '../filed.ts';
 import {
@@ -63,12 +64,17 @@ function* rows(shop: State, past: boolean): Generator<Job> {
 
 /**
  * A job that was printing may name a spool that has run out and was thrown away since. Nothing can be ordered from
- * that: one like it will do, as when its print fails (`failJob`).
+ * that: its own material will do, or else one like the spool, as when its print fails (`failJob`).
+ * @returns what it asks for instead, and the words for that; null for every other row
  */
-function withSpoolToHave(row: Partial<Job>, { spools, filaments }: State): Partial<Job> {
+function insteadOfSpool(row: Partial<Job>, { spools, filaments }: State) {
   const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
   const kind = spool?.retired === true ? filaments.get(spool.filament) : undefined;
-  return kind === undefined ? row : { ...row, spool: null, material: kind.material, colour: kind.colour };
+  if (spool === undefined || kind === undefined) return null;
+  const { material, colour = null } = row.material ? { material: row.material, colour: row.colour } : kind;
+  const wanted = colour === null ? material : `${material} ${colour}`;
+  const warning: Flaw = { field: 'spool', ...said('spoolGone', { spool: spool.id, wanted }) };
+  return { source: { spool: null, material, colour }, warning };
 }
 
 function planNew(given: Partial<Job>): RowPlan {
@@ -94,8 +100,14 @@ export const jobSheet: Sheet = {
   plan(given, shop): RowPlan {
     const row = given as Partial<Job>;
     const job = row.id === undefined ? undefined : (shop.jobs.get(row.id) ?? shop.archive.jobs.get(row.id));
-    if (job === undefined) return planNew(withSpoolToHave(row, shop));
-    const edit = edited('job.edit', row.spool === job.spool ? row : withSpoolToHave(row, shop), job);
+    const instead = insteadOfSpool(row, shop);
+    if (job === undefined)
+      return instead === null
+        ? planNew(row)
+        : { ...planNew({ ...row, ...instead.source }), warning: instead.warning };
+    // The same file again: the job asks for that already.
+    const isAsked = instead !== null && isSameSource(job, { ...job, ...instead.source });
+    const edit = edited('job.edit', isAsked ? { ...row, ...instead.source } : row, job);
     const flaws: Flaw[] = [...edit.flaws];
     if (row.status !== undefined && isOver({ status: row.status }) && !isOver(job))
       flaws.push({ field: 'status', ...said('notByFile') });

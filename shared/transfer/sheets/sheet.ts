@@ -18,6 +18,8 @@ export type RowPlan = Readonly<{
   flaws: readonly Flaw[];
   /** Why the row is left out, where that is no mistake. */
   leave?: Flaw;
+  /** What comes in otherwise than the row says. */
+  warning?: Flaw;
   /** For a record that is not there yet; `before` and `after` it, what its id has to be known for. */
   create: Ask | null;
   before?: readonly Ask[];

@@ -225,6 +225,7 @@ export const imports: Translation<typeof english> = {
     inPrinter: 'die Spule steckt in {{printer}}: das ist ihr Ort',
     jobOver: 'weggelassen: der Auftrag ist vorbei ({{status}}) und hier nicht bekannt',
     noneLeft: '{{done}} von {{copies}} Stück: keines ist mehr zu drucken',
+    spoolGone: 'die Spule {{spool}} ist ausgemustert: der Auftrag verlangt stattdessen {{wanted}}',
     notByFile: 'ein Auftrag lässt sich nicht per CSV abschließen oder abbrechen',
     knownFilament: 'das ist hier {{product}}, als {{id}}: dazu zählen seine Spulen',
     noFilament: 'die Datei hat kein Filament {{number}}',

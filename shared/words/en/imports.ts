@@ -222,6 +222,7 @@ export const imports = {
     inPrinter: 'the spool is in {{printer}}: that is where it is',
     jobOver: 'left out: the job is over ({{status}}), and not known here',
     noneLeft: '{{done}} of {{copies}} copies: none is left to be printed',
+    spoolGone: 'the spool {{spool}} is retired: the job asks for {{wanted}} instead',
     notByFile: 'a job cannot be finished or cancelled by CSV',
     knownFilament: 'this is {{product}} here, as {{id}}: its spools are counted as of that',
     noFilament: 'the file has no filament {{number}}',
