@@ -30,6 +30,12 @@ it('no token, key or invitation is left, whatever stands around it', () => {
   );
 });
 
+it('nor of a token that has the beginning of an invitation in it by chance', () => {
+  expect(withoutSecrets('Refused q3Vx81mKd0Lw-Pr-Zt7_hB5nYc2GfA9s at once.')).toBe(
+    'Refused [invitation] at once.',
+  );
+});
+
 it('no private key is left, whole or cut', () => {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();

@@ -1,7 +1,10 @@
 /** Takes out of texts what nobody else may read, or need read. Rather too much than too little. Pure. */
 
-/** Invitations, also where a line is broken behind a hyphen: `PR1-…`. */
-const INVITATION = /\bPR[0-9OIL]?(?:\s*\p{Pd}\s*[0-9A-Z]+)+/giu;
+/**
+ * Invitations, also where a line is broken behind a hyphen: `PR1-…`. With all that clings to them: a token may have
+ * `-Pr-` in it by chance, and what was left of it would be too short to be known for one.
+ */
+const INVITATION = /(?<![\w-])[\w-]*?\bPR[0-9OIL]?(?:\s*\p{Pd}\s*[0-9A-Z]+)+[\w-]*/giu;
 const PEM = /-----BEGIN [^-]*-----[^]*?(?:-----END [^-]*-----|$)/g;
 /** Keys, tokens and fingerprints: more letters in a row than words have. */
 const LONG = /[A-Za-z0-9+/_=-]{24,}/g;
