@@ -14,12 +14,13 @@ const WRITERS = 24;
 
 let place = '';
 /** The last program of each version of the rules. */
-const older = { 2: '', 3: '', 4: '' };
+const older = { 2: '', 3: '', 4: '', 5: '' };
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), 'printraft-older-'));
   older[2] = await unpackOlder(2, place);
   older[3] = await unpackOlder(3, place);
   older[4] = await unpackOlder(4, place);
+  older[5] = await unpackOlder(5, place);
 });
 afterAll(() => rm(place, { recursive: true, force: true }));
 
@@ -217,6 +218,33 @@ it('books what a scale tells of a running print on that print once all workstati
   await update(3);
   await until('the newer rules', async () => (await gone()) === 10);
   await work(shop, 'new', MANY);
+  await sameEverywhere(shop);
+  for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
+});
+
+it('promises nothing of a retired spool once all workstations know not to', async () => {
+  const { shop, update } = await oldShop(5);
+  const filament = { product: { material: 'PLA', colour: 'Black' } };
+  const full = { filament, totalMg: 100_000, remainingMg: 100_000 };
+  for (const body of [
+    { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
+    { type: 'spool.create', id: 'S1', ...full },
+    { type: 'spool.create', id: 'S2', ...full },
+    { type: 'job.create', id: 'J', file: 'a', weightMg: 10, spool: 'S1' },
+    { type: 'job.start', id: 'J', printer: 'P' },
+    { type: 'job.changeSpool', id: 'J', spool: 'S2' },
+    { type: 'spool.retire', id: 'S1' },
+  ])
+    expect((await command(shop, 1, body)).status).toBeLessThan(300);
+  let copies = 1;
+  const oneMore = () => command(shop, 1, { type: 'job.edit', id: 'J', copies: ++copies });
+  await update(1);
+  expect(await oneMore()).toMatchObject({ status: 200 });
+  await work(shop, 'one', MANY);
+  await sameEverywhere(shop);
+  await update(2);
+  await update(3);
+  await until('the newer rules', async () => (await oneMore()).body.code === 'retired');
   await sameEverywhere(shop);
   for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
 });

@@ -147,3 +147,12 @@ it('stands for as long as nothing else was printed there, where it cleared a pla
   };
   expect([stands(), stands('B')]).toEqual([true, false]);
 });
+
+it('another spool stands for as long as its print runs', () => {
+  const shop = new Play().do(printer('P'), spool('S1'), spool('S2'), job('A'));
+  shop.do({ type: 'job.start', id: 'A', printer: 'P', spool: 'S1' });
+  shop.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 });
+  const changed = shop.archive.activity.at(shop.archive.activity.length - 1)!;
+  expect(view.stillStands(changed, shop)).toBe(true);
+  expect(view.stillStands(changed, shop.do({ type: 'job.finish', id: 'A' }))).toBe(false);
+});

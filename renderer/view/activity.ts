@@ -1,4 +1,5 @@
 /** What the activity screen shows, from the records of the archive. */
+import { bookedSince } from '../../shared/domain/booked-since.ts';
 import type { Activity, Shop } from '../../shared/domain/model.ts';
 import { isAsLeft, isOfPrints } from '../../shared/domain/rewind.ts';
 import { isUndoable } from '../../shared/domain/undo.ts';
@@ -105,7 +106,7 @@ export function canUndo({ id, action }: Activity, gone: ReadonlySet<string>): bo
 export function stillStands({ action, at, changes }: Activity, shop: Shop): boolean {
   if (!isOfPrints(action)) return true;
   if (!changes.every((change) => isAsLeft(change, (table, id) => shop[table].get(id)))) return false;
-  if (action !== 'printer.clear') return true;
+  if (action !== 'printer.clear') return bookedSince(changes, (id) => shop.prints.get(id)) === undefined;
   return changes.every(({ id }) => {
     const last = lastPrintOn(shop.prints, id);
     return shop.printers.get(id)?.print === null && (last?.endedAt ?? 0) <= at;

@@ -14,7 +14,7 @@ import { inQueueOrder } from './queue.ts';
 import type { Change, Filing, Shop } from './model.ts';
 import { Tables } from './tables.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { COLOURS, commandLogs, hesitantLogs, MATERIALS } from './testing/commands.ts';
+import { COLOURS, commandLogs, eventfulLogs, hesitantLogs, MATERIALS } from './testing/commands.ts';
 import { isUndoable } from './undo.ts';
 import { freeByColour, overdraft, recount } from './testing/recount.ts';
 import { unpacked } from './versions.ts';
@@ -56,8 +56,8 @@ function play(
 
 const always = (check: () => (step: Step) => void) =>
   fc.assert(
-    fc.property(fc.oneof(commandLogs, hesitantLogs), (log) => void play(log, check())),
-    { numRuns: 100 },
+    fc.property(fc.oneof(commandLogs, hesitantLogs, eventfulLogs), (log) => void play(log, check())),
+    { numRuns: 150 },
   );
 
 describe('after every command', () => {
@@ -71,6 +71,24 @@ describe('after every command', () => {
         expect(spool.printingMg).toBe(counted.printingMg.get(spool.id) ?? 0);
       }
     });
+  });
+
+  it('what is gone from a spool that nobody weighed is what prints say that they took from it', () => {
+    const unweighed = eventfulLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
+    const takenMg = (print: Print, from: string) =>
+      [...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }]
+        .filter(({ spool }) => spool === from)
+        .reduce((sum, { usedMg }) => sum + usedMg, 0);
+    const check = ({ shop }: Step) => {
+      for (const { id, totalMg, remainingMg } of shop.spools.values()) {
+        const saidMg = [...shop.prints.values()].reduce((sum, print) => sum + takenMg(print, id), 0);
+        expect(totalMg - remainingMg).toBe(saidMg);
+      }
+    };
+    fc.assert(
+      fc.property(unweighed, (log) => void play(log, check)),
+      { numRuns: 1_000 },
+    );
   });
 
   it('no gram is promised twice, unless what was there turned out to be less, or another thing', () => {

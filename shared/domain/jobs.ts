@@ -3,7 +3,7 @@
  * Done with the last copy; Cancelled from either. Copies that wait are promised their grams (`promises.ts`); how a copy
  * is printed is told in `starts.ts` and `prints.ts`.
  */
-import type { Answer } from './answers.ts';
+import type { Answer, Meta } from './answers.ts';
 import type { CommandBody } from './commands.ts';
 import type { Draft } from './draft.ts';
 import type { Job, JobStatus } from './model.ts';
@@ -29,7 +29,7 @@ function placeOrder(
   draft: Draft,
   chosen: Id | undefined,
   order: Order,
-  { at, index, version, position = 0 }: Parameters<Rule<'job.create'>>[2],
+  { at, index, version, position = 0 }: Meta,
 ): Answer {
   const unfit = namesUnfit(draft, order);
   if (unfit !== null) return unfit;
@@ -109,7 +109,7 @@ const SUBSTANCE = [
   ...(['widthMm', 'depthMm', 'heightMm', 'tags'] as const),
 ];
 
-export const editJob: Rule<'job.edit'> = (draft, { id, ...fields }, { at }) => {
+export const editJob: Rule<'job.edit'> = (draft, { id, ...fields }, meta) => {
   const job = draft.get('jobs', id);
   if (job === undefined) return editFiled(draft, id, fields);
   const changed = (name: keyof typeof fields) => fields[name] !== undefined && !same(fields[name], job[name]);
@@ -118,7 +118,7 @@ export const editJob: Rule<'job.edit'> = (draft, { id, ...fields }, { at }) => {
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
   if (substance !== 'copies' && job.running > 0)
     return refuse({ code: 'running', params: { job: id, field: substance } });
-  return remake(draft, job, { ...job, ...given(withOrder(job, fields)) }, at);
+  return remake(draft, job, { ...job, ...given(withOrder(job, fields)) }, meta);
 };
 
 /** A new due date puts a job where that belongs. */
@@ -131,11 +131,13 @@ const given = (fields: Partial<Job>): Partial<Job> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
 
 /** Puts the job that is wanted in place of the one before, with its promises. */
-function remake(draft: Draft, job: Job, wanted: Job, at: number): Answer {
+function remake(draft: Draft, job: Job, wanted: Job, { at, version }: Meta): Answer {
   if (wanted.copies < Math.max(1, wanted.done + wanted.running))
     return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: wanted.done + wanted.running } });
   const renamed = wanted.printer !== job.printer || wanted.spool !== job.spool;
-  const unfit = renamed ? namesUnfit(draft, wanted) : null;
+  // Its spool may be thrown away once its last copy prints from another. The rules before version 6 forgot that.
+  const asksMore = version > 5 && promisedMg(wanted) > promisedMg(job);
+  const unfit = renamed || asksMore ? namesUnfit(draft, wanted) : null;
   if (unfit !== null) return unfit;
   promise(draft, job, -promisedMg(job));
   // To ask for less of what is promised already needs nobody's leave, even where a weighing found too little.

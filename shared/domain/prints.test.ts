@@ -228,6 +228,36 @@ describe('a shop that is short', () => {
   });
 });
 
+describe('a job that prints on after its spool was thrown away', () => {
+  const printingOn = (version?: number) =>
+    new Play(version).do(
+      ...[printer('P1'), spool('S1'), spool('S2'), job('A', { spool: 'S1' }), start('A')],
+      { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 },
+      { type: 'spool.retire', id: 'S1' },
+    );
+  const twice = { type: 'job.edit', id: 'A', copies: 2 } as const;
+
+  it('gets more copies only once that spool is back', () => {
+    const play = printingOn();
+    expect(play.refusal(twice)).toEqual({ code: 'retired', params: { kind: 'spool', id: 'S1' } });
+    play.do({ type: 'spool.restore', id: 'S1' }, twice);
+    expect(play.spool('S1').reservedMg).toBe(100 * G);
+  });
+
+  it('may have fewer of those that the rules of before gave it', () => {
+    const play = printingOn(5).do({ ...twice, copies: 3 });
+    play.raise().do(twice);
+    expect(play.spool('S1').reservedMg).toBe(100 * G);
+  });
+
+  it('takes their grams along to a spool like it when it is tried again', () => {
+    const play = printingOn(5).do(twice);
+    play.raise().do({ type: 'job.fail', id: 'A' });
+    expect(play.spool('S1').reservedMg).toBe(0);
+    expect([...play.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 200 * G }]);
+  });
+});
+
 describe('taking back', () => {
   const last = (play: Play) => String(play.archive.activity.length);
 

@@ -123,7 +123,10 @@ export const failJob: Rule<'job.fail'> = (draft, body, meta) => {
   if (body.retry && named?.retired === true && kind !== undefined) {
     // Its spool was thrown away meanwhile: one like it will do.
     const freed = { ...after, spool: null, material: kind.material, colour: kind.colour };
-    promise(draft, freed, job.weightMg);
+    // The rules before version 6 let other copies wait for such a spool, and left their grams promised there.
+    const waitedMg = meta.version > 5 ? promisedMg(job) : 0;
+    promise(draft, job, -waitedMg);
+    promise(draft, freed, waitedMg + job.weightMg);
     settle(draft, freed, meta.at);
     return accept(job.id);
   }

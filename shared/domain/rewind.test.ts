@@ -20,6 +20,43 @@ const lastOf = (play: Play) => String(play.archive.activity.length);
 /** Takes back what was done last, or `id`. */
 const undo = (play: Play, id = lastOf(play)) => ({ type: 'activity.undo', id }) as const;
 
+describe('a change of spool', () => {
+  const toS2 = { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 } as const;
+  const bookedSince = { code: 'changedSince', params: { kind: 'print', id: 'P-0001' } };
+  const ended = () => {
+    const play = shop().do(start('A'), toS2);
+    const change = undo(play);
+    return { play: play.do(finish('A')), change };
+  };
+
+  it('is not taken back once the print has ended, which was booked on the new spool', () => {
+    const { play, change } = ended();
+    expect(play.refusal(change)).toEqual(bookedSince);
+  });
+
+  it('is taken back after that end is', () => {
+    const { play, change } = ended();
+    play.do(undo(play), change, finish('A'));
+    expect([play.spool('S1').remainingMg, play.spool('S2').remainingMg]).toEqual([900 * G, 1_000 * G]);
+  });
+
+  it('is taken back only after a weighing that was booked on the print is', () => {
+    const play = shop().do({ type: 'job.edit', id: 'A', estimateSeconds: 3_600 }, start('A'), toS2);
+    const change = undo(play);
+    play.pass(1_800_000).do({ type: 'spool.weigh', id: 'S2', remainingMg: 950 * G });
+    expect(play.refusal(change)).toEqual(bookedSince);
+    play.do(undo(play), change);
+  });
+
+  it('keeps an end that was taken back from being booked again on the spool of before', () => {
+    const play = shop().do(start('A'), finish('A'));
+    play.do(undo(play));
+    const endAgain = undo(play);
+    expect(play.do(toS2).refusal(endAgain)).toEqual(bookedSince);
+    play.do(undo(play), endAgain);
+  });
+});
+
 describe('taken back', () => {
   it('a start gives the job its place in the queue and the spool its shelf', () => {
     const play = shop().do(start('A', 'S2'));

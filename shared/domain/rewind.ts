@@ -5,6 +5,7 @@
  */
 import { type ActivityChange, field, leftAs, same, type Told } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
+import { bookedSince } from './booked-since.ts';
 import type { CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
 import type { Activity, Job, Print } from './model.ts';
@@ -44,6 +45,8 @@ export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | n
   const changed = changes.find((change) => !isAsLeft(change, read));
   if (changed !== undefined)
     return refuse({ code: 'changedSince', params: { kind: KINDS[changed.table], id: changed.id } });
+  const booked = meta.version > 5 ? bookedSince(changes, (one) => draft.get('prints', one)) : undefined;
+  if (booked !== undefined) return refuse({ code: 'changedSince', params: { kind: 'print', id: booked } });
   return job === null ? plateAgain(draft, activity) : jobAgain(draft, job, changes, meta);
 }
 

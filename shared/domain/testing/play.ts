@@ -9,7 +9,7 @@ import { metaOf } from './meta.ts';
 export class Play extends Tables {
   #index = 0;
   #passedMs = 0;
-  readonly #version: number;
+  #version: number;
 
   constructor(version = RULES_VERSION) {
     super();
@@ -19,6 +19,12 @@ export class Play extends Tables {
   /** So long nothing happens. */
   pass(ms: number): this {
     this.#passedMs += ms;
+    return this;
+  }
+
+  /** From now on it goes by the newest rules. */
+  raise(): this {
+    this.#version = RULES_VERSION;
     return this;
   }
 
