@@ -15,8 +15,8 @@ export const MATERIALS = ['PLA', 'PETG'] as const;
 const colour = fc.constantFrom(...COLOURS);
 const maker = fc.constantFrom('', 'eSun');
 const note = fc.constantFrom('', 'urgent', '×2 🧵');
-const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined });
-const orNone = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value);
+export const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined });
+export const orNone = <T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | null> => fc.option(value);
 const material = fc.constantFrom('PLA', ...MATERIALS);
 const product = fc.record({
   maker,
@@ -24,8 +24,8 @@ const product = fc.record({
   colour,
 });
 // Often little, so that what is promised falls short.
-const mg = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 60 }));
-const type = <T extends Command['type']>(...types: T[]) => fc.constantFrom(...types);
+export const mg = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 60 }));
+export const type = <T extends Command['type']>(...types: T[]) => fc.constantFrom(...types);
 
 const addPrinter = fc.record({
   type: type('printer.create'),
@@ -114,7 +114,7 @@ const basics: readonly fc.WeightedArbitrary<CommandInput>[] = [
 
 const print = fc.integer({ min: 1, max: 9 }).map((n) => `P-000${n}`);
 const slot = fc.integer({ min: 1, max: 3 });
-const used = fc.integer({ min: 0, max: 90 });
+export const used = fc.integer({ min: 0, max: 90 });
 const activity = fc.integer({ min: 1, max: 40 }).map(String);
 
 /** What came with version 3. */
@@ -224,7 +224,8 @@ const opening: readonly CommandInput[] = [
   })),
 ];
 
-const checked = (inputs: readonly CommandInput[]) =>
+/** A log that begins with two printers and two spools. */
+export const checked = (inputs: readonly CommandInput[]) =>
   [...opening, ...inputs].map((input) => CommandSchema.parse(input));
 
 const logs = (steps: readonly fc.WeightedArbitrary<CommandInput>[], maxLength: number) =>
@@ -247,66 +248,3 @@ export const hesitantLogs: fc.Arbitrary<readonly Command[]> = fc
 
 /** One in which everybody still works by the first rules. */
 export const oldCommandLogs: fc.Arbitrary<readonly Command[]> = logs(basics, 80);
-
-const [theJob, itsSpools, itsPrinters] = [
-  fc.constant('J-0001'),
-  fc.constantFrom('S-0001', '🧵e\u0301'),
-  fc.constantFrom('PR-0001', 'ﬁ İ'),
-];
-const itsPrint = fc.constantFrom(undefined, undefined, 'P-0001', 'P-0002');
-const copies = fc.integer({ min: 1, max: 3 });
-
-const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
-  {
-    weight: 3,
-    arbitrary: fc.record({
-      type: type('job.start'),
-      id: theJob,
-      printer: itsPrinters,
-      spool: maybe(itsSpools),
-      anyway: fc.constant(true),
-    }),
-  },
-  {
-    weight: 4,
-    arbitrary: fc.record({
-      type: type('job.changeSpool'),
-      id: theJob,
-      print: itsPrint,
-      spool: itsSpools,
-      usedMg: fc.oneof(fc.constant(0), maybe(used)),
-    }),
-  },
-  { weight: 3, arbitrary: fc.record({ type: type('job.edit'), id: theJob, copies }) },
-  { weight: 1, arbitrary: fc.record({ type: type('job.edit'), id: theJob, spool: orNone(itsSpools) }) },
-  { weight: 2, arbitrary: fc.record({ type: type('job.finish'), id: theJob, print: itsPrint }) },
-  {
-    weight: 1,
-    arbitrary: fc.record({ type: type('job.fail'), id: theJob, print: itsPrint, retry: fc.boolean() }),
-  },
-  { weight: 4, arbitrary: fc.record({ type: type('spool.retire'), id: itsSpools }) },
-  { weight: 1, arbitrary: fc.record({ type: type('spool.restore'), id: itsSpools }) },
-  { weight: 1, arbitrary: fc.record({ type: type('spool.weigh'), id: itsSpools, remainingMg: mg }) },
-  {
-    weight: 8,
-    arbitrary: fc.record({ type: type('activity.undo'), id: fc.integer({ min: 6, max: 13 }).map(String) }),
-  },
-];
-
-/**
- * The life of one job, from its first start on: its spools are changed and thrown away, and its copies become more and
- * fewer. Among all other commands so many steps about one job hardly ever follow each other.
- */
-export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
-  .tuple(
-    orNone(fc.constant('S-0001')),
-    copies,
-    fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' }),
-  )
-  .map(([spool, copies, inputs]) =>
-    checked([
-      { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, material: 'PLA', spool, copies },
-      { type: 'job.start', id: 'J-0001', printer: 'PR-0001', spool: 'S-0001' },
-      ...inputs,
-    ]),
-  );

@@ -1,0 +1,65 @@
+/** Commands that are all about one job. */
+import fc from 'fast-check';
+import type { Command, CommandInput } from '../commands.ts';
+import { checked, maybe, mg, orNone, type, used } from './commands.ts';
+
+const theJob = fc.constant('J-0001');
+const itsSpools = fc.constantFrom('S-0001', '🧵e\u0301');
+const itsPrinters = fc.constantFrom('PR-0001', 'ﬁ İ');
+const itsPrint = fc.constantFrom(undefined, undefined, 'P-0001', 'P-0002');
+const copies = fc.integer({ min: 1, max: 3 });
+
+const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      type: type('job.start'),
+      id: theJob,
+      printer: itsPrinters,
+      spool: maybe(itsSpools),
+      anyway: fc.constant(true),
+    }),
+  },
+  {
+    weight: 4,
+    arbitrary: fc.record({
+      type: type('job.changeSpool'),
+      id: theJob,
+      print: itsPrint,
+      spool: itsSpools,
+      usedMg: fc.oneof(fc.constant(0), maybe(used)),
+    }),
+  },
+  { weight: 3, arbitrary: fc.record({ type: type('job.edit'), id: theJob, copies }) },
+  { weight: 1, arbitrary: fc.record({ type: type('job.edit'), id: theJob, spool: orNone(itsSpools) }) },
+  { weight: 2, arbitrary: fc.record({ type: type('job.finish'), id: theJob, print: itsPrint }) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ type: type('job.fail'), id: theJob, print: itsPrint, retry: fc.boolean() }),
+  },
+  { weight: 4, arbitrary: fc.record({ type: type('spool.retire'), id: itsSpools }) },
+  { weight: 1, arbitrary: fc.record({ type: type('spool.restore'), id: itsSpools }) },
+  { weight: 1, arbitrary: fc.record({ type: type('spool.weigh'), id: itsSpools, remainingMg: mg }) },
+  {
+    weight: 8,
+    arbitrary: fc.record({ type: type('activity.undo'), id: fc.integer({ min: 6, max: 13 }).map(String) }),
+  },
+];
+
+/**
+ * The life of one job, from its first start on: its spools are changed and thrown away, and its copies become more and
+ * fewer. Among all other commands so many steps about one job hardly ever follow each other.
+ */
+export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
+  .tuple(
+    orNone(fc.constant('S-0001')),
+    copies,
+    fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' }),
+  )
+  .map(([spool, copies, inputs]) =>
+    checked([
+      { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, material: 'PLA', spool, copies },
+      { type: 'job.start', id: 'J-0001', printer: 'PR-0001', spool: 'S-0001' },
+      ...inputs,
+    ]),
+  );
