@@ -52,7 +52,8 @@ export const SHAPES = {
     ...{ usedMg: whole, operator: text, workstation: text },
   },
   counters: { id: text, next: whole },
-  demands: { id: text, material: text, colour: text.nullable(), reservedMg: whole },
+  // The rules before version 6 could count a demand below nothing, and a shop that has one must be able to keep its records.
+  demands: { id: text, material: text, colour: text.nullable(), reservedMg: z.int() },
 } as const satisfies {
   readonly [T in TableName]: { readonly [F in keyof Entities[T]]: z.ZodType<Entities[T][F]> };
 };
