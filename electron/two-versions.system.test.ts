@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, afterAll, expect, it, onTestFinished } from 'vitest';
+import { MISCOUNTED } from '../shared/domain/testing/miscounted.ts';
 import { unpackOlder } from './testing/older/unpack.ts';
 import { createShop, type ShopProcesses } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
@@ -245,6 +246,23 @@ it('promises nothing of a retired spool once all workstations know not to', asyn
   await update(2);
   await update(3);
   await until('the newer rules', async () => (await oneMore()).body.code === 'retired');
+  await sameEverywhere(shop);
+  for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
+});
+
+it('corrects what earlier rules left promised once all workstations are updated', async () => {
+  const { shop, update } = await oldShop(5);
+  for (const body of [...MISCOUNTED, { type: 'job.cancel', id: 'J' }])
+    expect((await command(shop, 1, body)).status).toBeLessThan(300);
+  const promisedAt = async (number: number) =>
+    ((await get(shop, number, '/api/v2/spools/S1')) as { reservedMg: number }).reservedMg;
+  await update(1);
+  await update(2);
+  expect(await promisedAt(1)).toBe(100_000);
+  await update(3);
+  for (const number of shop.numbers)
+    await until('the correction', async () => (await promisedAt(number)) === 0);
+  await work(shop, 'new', MANY);
   await sameEverywhere(shop);
   for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
 });

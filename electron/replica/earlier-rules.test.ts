@@ -39,4 +39,15 @@ describe('a demand that was counted below nothing', () => {
       { reservedMg: -100_000 },
     ]);
   });
+
+  it('goes with newer rules, which is told like any change and counted in the digest', () => {
+    const [machine, loaded] = [belowNothing(), throughSnapshot(belowNothing())];
+    for (const one of [machine, loaded])
+      expect(take(one, { type: 'raise', to: 7 }).changes).toMatchObject([
+        { table: 'spools', id: 'S1', entity: { reservedMg: 0 } },
+        { table: 'demands', entity: null },
+      ]);
+    expect(loaded.digest).toBe(machine.digest);
+    expect(throughSnapshot(machine).shop.demands.size).toBe(0);
+  });
 });

@@ -17,6 +17,7 @@ import type {
   TableName,
 } from '../../shared/domain/model.ts';
 import { ARCHIVES, TABLES } from '../../shared/domain/model.ts';
+import { raise } from '../../shared/domain/raise.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 import { FIRST_VERSION } from '../../shared/domain/versions.ts';
 import { applyRoster, configured, memberOf, type RosterContext } from '../membership/roster/roster.ts';
@@ -206,10 +207,7 @@ export class Machine {
       this.#sessions.open(body.session, body.node, this.#age);
       return nothing({ index });
     }
-    if (body.type === 'raise') {
-      if (body.to > this.#version) this.#setVersion(body.to);
-      return nothing({ index });
-    }
+    if (body.type === 'raise') return { ...nothing({ index }), changes: this.#raise(body.to) };
     let done = NO_CHANGES;
     const run = (): LogAnswer => {
       const { command } = body;
@@ -272,6 +270,15 @@ export class Machine {
   #commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
     for (const change of changes) this.#rows.take(change);
     this.#tables.commit(changes, filings);
+  }
+
+  /** Goes over to those rules, if they are newer. */
+  #raise(to: number): readonly Change[] {
+    if (to <= this.#version) return [];
+    const changes = raise(this.#tables, this.#version, to);
+    this.#commit(changes);
+    this.#setVersion(to);
+    return changes;
   }
 
   /** The first rules are no item of the digest: the records of a shop that goes by them were counted without. */

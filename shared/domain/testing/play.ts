@@ -1,6 +1,7 @@
 import type { Answer } from '../answers.ts';
 import { apply } from '../apply.ts';
 import { type CommandInput, CommandSchema } from '../commands.ts';
+import { raise } from '../raise.ts';
 import { Tables } from '../tables.ts';
 import { RULES_VERSION } from '../versions.ts';
 import { metaOf } from './meta.ts';
@@ -24,6 +25,7 @@ export class Play extends Tables {
 
   /** From now on it goes by the newest rules. */
   raise(): this {
+    this.commit(raise(this, this.#version, RULES_VERSION));
     this.#version = RULES_VERSION;
     return this;
   }
