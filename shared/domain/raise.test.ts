@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { raise } from './raise.ts';
 import { commandLogs, oldCommandLogs } from './testing/commands.ts';
 import { MISCOUNTED } from './testing/miscounted.ts';
-import { eventfulLogs } from './testing/one-job.ts';
+import { eventfulLogs, miscountedLogs } from './testing/one-job.ts';
 import { Play } from './testing/play.ts';
 import { recount } from './testing/recount.ts';
 import { FIRST_VERSION } from './versions.ts';
@@ -19,7 +19,7 @@ describe('going over to version 7', () => {
   });
 
   it('leaves promised what jobs need, whatever happened before and whatever happens after', () => {
-    const logs = fc.oneof(commandLogs, eventfulLogs);
+    const logs = fc.oneof(commandLogs, eventfulLogs, miscountedLogs);
     fc.assert(
       fc.property(logs, fc.integer({ min: 3, max: 6 }), fc.nat(15), (log, version, later) => {
         const play = new Play(version);

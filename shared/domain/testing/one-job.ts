@@ -46,16 +46,14 @@ const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
   },
 ];
 
+const life = fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' });
+
 /**
  * The life of one job, from its first start on: its spools are changed and thrown away, and its copies become more and
  * fewer. Among all other commands so many steps about one job hardly ever follow each other.
  */
 export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
-  .tuple(
-    orNone(fc.constant('S-0001')),
-    copies,
-    fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' }),
-  )
+  .tuple(orNone(fc.constant('S-0001')), copies, life)
   .map(([spool, copies, inputs]) =>
     checked([
       { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, material: 'PLA', spool, copies },
@@ -63,3 +61,16 @@ export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
       ...inputs,
     ]),
   );
+
+/** The same behind what the rules before version 6 counted wrongly (`miscounted.ts`), which chance alone hardly ever finds. */
+export const miscountedLogs: fc.Arbitrary<readonly Command[]> = life.map((inputs) =>
+  checked([
+    { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, spool: 'S-0001' },
+    { type: 'job.start', id: 'J-0001', printer: 'PR-0001' },
+    { type: 'job.changeSpool', id: 'J-0001', spool: '🧵e\u0301', usedMg: 0 },
+    { type: 'spool.retire', id: 'S-0001' },
+    { type: 'job.edit', id: 'J-0001', copies: 3 },
+    { type: 'job.fail', id: 'J-0001' },
+    ...inputs,
+  ]),
+);
