@@ -10,7 +10,7 @@ import type { Address } from './links/types.ts';
 import type { Discovery } from './discovery/types.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
 import { judgeLink } from './membership/identity/trust.ts';
-import { memberOf } from './membership/roster/roster.ts';
+import { memberOf, wasAdmitted } from './membership/roster/roster.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
 import type { Meters } from './metrics/meters.ts';
 import { residentBytes } from './metrics/of-process.ts';
@@ -151,6 +151,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       status: healthChanged,
       beat: () => stewardship.tick(),
       roster: (now) => {
+        // The log tells the shop's past first, in which workstations belong that this one knows to be removed.
+        if (joined !== null && !wasAdmitted(now, node)) return;
         if (now.authorities.length !== roster.authorities.length) links.setIdentity(linkIdentity(now));
         roster = now;
         stewardship.rosterChanged();

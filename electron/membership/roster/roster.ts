@@ -72,6 +72,11 @@ export function memberOf({ members }: Roster, id: string): MemberRow | null {
   return members.find((member) => member.id === id) ?? null;
 }
 
+/** Whether that id was ever let in: true of every roster from its admission on, and of none before. */
+export function wasAdmitted(roster: Roster, id: string): boolean {
+  return memberOf(roster, id) !== null || isBuried(roster, id);
+}
+
 /** Whether a removal happened that the newest authority does not know of yet. */
 export function needsNewAuthority({ authorities, tombstones }: Roster): boolean {
   const newest = authorities.at(-1);
