@@ -45,6 +45,7 @@ export type StewardshipOptions = Readonly<{
   replica: Pick<
     Replica,
     | 'core'
+    | 'appliedIndex'
     | 'peers'
     | 'rules'
     | 'knownRules'
@@ -315,6 +316,8 @@ export class Stewardship {
     return new Succession({
       roster,
       leads: () => replica.core.role === 'leader',
+      // A leader knows what is committed only once an entry of its own term is (Raft §8).
+      hasAppliedAll: () => replica.core.committedInTerm && replica.appliedIndex >= replica.core.commit,
       connected: () => links.connected(),
       tell: (to, aside) => replica.tell(to, aside),
       submit,

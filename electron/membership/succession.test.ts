@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Aside } from './asides.ts';
 import { applyRoster } from './roster/roster.ts';
-import { EMPTY_ROSTER, type Roster } from './roster/types.ts';
+import { EMPTY_ROSTER, type Roster, type RosterCommand } from './roster/types.ts';
 import { Succession } from './succession.ts';
 
 /** Members with one roster among them; keys and certificates are words that belong together. */
@@ -14,6 +14,11 @@ class Shop {
   /** In the order in which it happened. */
   readonly happened: string[] = [];
   readonly failures: unknown[] = [];
+  /** Those that go through the log anew, with the roster that they have come to. */
+  readonly behind = new Map<string, Roster>();
+  /** What was submitted while nothing is committed; null: all is, at once. */
+  uncommitted: RosterCommand[] | null = null;
+  #created = 0;
 
   constructor(...ids: string[]) {
     const rest = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
@@ -29,7 +34,8 @@ class Shop {
     const keys = new Map([[0, 'secret 0']]);
     const connected = () => [...this.nodes.keys()].filter((other) => other !== id && !this.away.has(other));
     const succession = new Succession({
-      roster: () => this.roster,
+      roster: () => this.behind.get(id) ?? this.roster,
+      hasAppliedAll: () => !this.behind.has(id),
       leads: () => this.leader === id,
       connected,
       tell: (to, aside: Aside) => {
@@ -38,7 +44,11 @@ class Shop {
       },
       submit: (command) => {
         this.happened.push(`${id} submits`);
-        this.#apply(command);
+        if (this.uncommitted !== null) {
+          this.uncommitted.push(command);
+          return Promise.reject(new Error('outcome unknown'));
+        }
+        this.apply(command);
         return Promise.resolve();
       },
       keyOf: (generation) => keys.get(generation) ?? null,
@@ -50,7 +60,7 @@ class Shop {
       belongs: (key, certificate) => key === certificate,
       create: ({ authorities }) => {
         const generation = authorities.length;
-        const privateKey = `secret ${generation}`;
+        const privateKey = `secret ${++this.#created}`;
         return Promise.resolve({ generation, certificate: privateKey, privateKey });
       },
       failed: (cause) => this.failures.push(cause),
@@ -58,12 +68,12 @@ class Shop {
     return { succession, keys };
   }
 
-  #apply(command: Parameters<typeof applyRoster>[1]): void {
+  apply(command: RosterCommand): void {
     this.roster = applyRoster(this.roster, command, { age: 0, isConfigured: () => false }).roster;
   }
 
   remove(id: string): void {
-    this.#apply({ type: 'roster.remove', id, why: 'removed' });
+    this.apply({ type: 'roster.remove', id, why: 'removed' });
   }
 
   async tick(...ids: string[]): Promise<void> {
@@ -130,5 +140,63 @@ describe('a key that is no key of the newest authority', () => {
     await shop.tick('b');
     expect(shop.newestKeyOf('b')).toBe('secret 1');
     expect(shop.failures).toEqual([]);
+  });
+});
+
+describe('a member that goes through the log anew', () => {
+  it('gives the new key to nobody who belonged only before it', async () => {
+    const shop = new Shop('a', 'b', 'c');
+    const past = shop.roster;
+    shop.remove('c');
+    await shop.tick('a');
+    shop.behind.set('a', past);
+    await shop.tick('c');
+    expect(shop.happened).toContain('c tells a authorityWanted');
+    expect(shop.happened).not.toContain('a tells c authorityKey');
+  });
+
+  it('and leads keeps its key when it comes by the removal again', async () => {
+    const shop = new Shop('a', 'b');
+    shop.remove('b');
+    const past = shop.roster;
+    await shop.tick('a');
+    shop.behind.set('a', past);
+    await shop.tick('a');
+    expect(shop.newestKeyOf('a')).toBe('secret 1');
+  });
+});
+
+describe('an authority that is not committed in time', () => {
+  async function proposed(): Promise<Shop> {
+    const shop = new Shop('a', 'b', 'c', 'd');
+    shop.remove('d');
+    shop.uncommitted = [];
+    await shop.tick('a');
+    return shop;
+  }
+
+  it('still has its key when it is committed after another try', async () => {
+    const shop = await proposed();
+    await shop.tick('a');
+    for (const command of shop.uncommitted ?? []) shop.apply(command);
+    await shop.tick('a', 'b');
+    expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual(['secret 1', 'secret 1']);
+  });
+
+  it('is not tried again once somebody is removed who was handed its key', async () => {
+    const shop = await proposed();
+    shop.uncommitted = null;
+    shop.remove('c');
+    await shop.tick('a');
+    expect(shop.roster.authorities.at(-1)?.certificate).toBe('secret 2');
+  });
+
+  it('gives way to the next leader’s, also where it was made', async () => {
+    const shop = await proposed();
+    shop.uncommitted = null;
+    shop.leader = 'b';
+    await shop.tick('b');
+    await shop.tick('a');
+    expect(shop.newestKeyOf('a')).toBe('secret 2');
   });
 });

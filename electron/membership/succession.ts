@@ -4,6 +4,9 @@
  *
  * The leader makes the next one, has it on its own disk, hands it to the members that are there, and only then
  * has it committed: a key that nobody holds would be the end of letting anybody in. Whoever was away asks for it.
+ *
+ * A generation does not name a key: two leaders may each make one, and the log decides. So a key counts only where the
+ * roster holds its certificate.
  */
 import type { Aside } from './asides.ts';
 import { isBuried, memberOf, needsNewAuthority } from './roster/roster.ts';
@@ -14,6 +17,8 @@ export type NewAuthority = Readonly<{ generation: number; certificate: string; p
 export type SuccessionPorts = Readonly<{
   roster: () => Roster;
   leads: () => boolean;
+  /** Whether this leader's roster is the newest committed one, and none of the shop's past. */
+  hasAppliedAll: () => boolean;
   /** Members that are connected now. */
   connected: () => Iterable<string>;
   tell: (to: string, aside: Aside) => void;
@@ -33,6 +38,10 @@ export class Succession {
   readonly #ports: SuccessionPorts;
   /** Handed out by a leader and not in the roster yet. */
   #announced: { generation: number; key: string } | null = null;
+  /** Made here, after so many removals: it may be committed long after nobody waits for that any more. */
+  #proposed: { authority: NewAuthority; tombstones: number } | null = null;
+  /** The last that were found to belong together: to find that out costs too much for every tick. */
+  #checked: { certificate: string; key: string } | null = null;
   #busy = false;
 
   constructor(ports: SuccessionPorts) {
@@ -52,9 +61,9 @@ export class Succession {
 
   /** What a member says of this. */
   receive(from: string, aside: Aside): void {
-    const { roster, keyOf, tell } = this.#ports;
+    const { roster, tell } = this.#ports;
     if (aside.type === 'authorityWanted') {
-      const key = keyOf(aside.generation);
+      const key = this.#keyOf(aside.generation);
       const isOurs = memberOf(roster(), from) !== null && !isBuried(roster(), from);
       if (key !== null && isOurs) tell(from, { type: 'authorityKey', generation: aside.generation, key });
     }
@@ -64,16 +73,29 @@ export class Succession {
     }
   }
 
+  /** Null unless this node has the key of the authority that its roster knows by that generation. */
+  #keyOf(generation: number): string | null {
+    const { roster, keyOf, belongs } = this.#ports;
+    const certificate = roster().authorities.find((one) => one.generation === generation)?.certificate;
+    const key = keyOf(generation);
+    if (certificate === undefined || key === null) return null;
+    if (this.#checked?.certificate === certificate && this.#checked.key === key) return key;
+    if (!belongs(key, certificate)) return null;
+    this.#checked = { certificate, key };
+    return key;
+  }
+
   async #work(): Promise<void> {
+    const { roster, leads, hasAppliedAll } = this.#ports;
     await this.#takeOver();
-    if (this.#ports.leads() && needsNewAuthority(this.#ports.roster())) await this.#succeed();
+    if (needsNewAuthority(roster()) && leads() && hasAppliedAll()) await this.#succeed();
   }
 
   /** The newest one's key: what was handed out, once the roster vouches for it; otherwise it is asked for. */
   async #takeOver(): Promise<void> {
-    const { roster, keyOf, keep, belongs, connected, tell } = this.#ports;
+    const { roster, keep, belongs, connected, tell } = this.#ports;
     const newest = roster().authorities.at(-1);
-    if (newest === undefined || keyOf(newest.generation) !== null) return;
+    if (newest === undefined || this.#keyOf(newest.generation) !== null) return;
     const announced = this.#announced;
     if (announced?.generation === newest.generation && belongs(announced.key, newest.certificate)) {
       this.#announced = null;
@@ -83,16 +105,25 @@ export class Succession {
   }
 
   async #succeed(): Promise<void> {
-    const { roster, keyOf, keep, create, connected, tell, submit } = this.#ports;
+    const { roster, keep, connected, tell, submit } = this.#ports;
     const newest = roster().authorities.at(-1);
     // Without the old key nobody vouches for the new one; whoever has it leads one day, or hands it over.
-    if (newest === undefined || keyOf(newest.generation) === null) return;
-    const { generation, certificate, privateKey } = await create(roster());
+    if (newest === undefined || this.#keyOf(newest.generation) === null) return;
+    const { generation, certificate, privateKey } = await this.#successor(newest.generation + 1);
     await keep(generation, privateKey);
     for (const peer of connected()) {
       if (memberOf(roster(), peer) !== null)
         tell(peer, { type: 'authorityKey', generation, key: privateKey });
     }
     await submit({ type: 'roster.succeed', generation, certificate });
+  }
+
+  /** The same with every try, unless somebody was removed since who may have been handed its key. */
+  async #successor(generation: number): Promise<NewAuthority> {
+    const roster = this.#ports.roster();
+    const tombstones = roster.tombstones.length;
+    if (this.#proposed?.authority.generation !== generation || this.#proposed.tombstones !== tombstones)
+      this.#proposed = { authority: await this.#ports.create(roster), tombstones };
+    return this.#proposed.authority;
   }
 }
