@@ -1,6 +1,7 @@
 /** Real workstations in the test's own process, where each step of one that catches up can be looked at. */
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Intent } from './intent.ts';
+import { Replica } from './replica/replica.ts';
 import { runNode } from './run-node.ts';
 import { freePorts } from './testing/free-ports.ts';
 import { emptyPlace } from './testing/place.ts';
@@ -9,12 +10,14 @@ import type { Workstation } from './workstation-interface.ts';
 
 /** More than are applied in one slice, and fewer than a snapshot is taken for. */
 const CHANGES = 1_000;
+/** Likewise, and so many that a workstation leads before it has applied them. */
+const MANY_CHANGES = 20_000;
 const AT_ONCE = 100;
 
-async function workstation(intent: Intent): Promise<Workstation> {
+async function start(intent: Intent, directory: string) {
   const [http, link] = (await freePorts(2)).map((port) => ({ host: '127.0.0.1', port }));
   const node = await runNode({
-    directory: await emptyPlace(),
+    directory,
     intent,
     http,
     link,
@@ -24,26 +27,32 @@ async function workstation(intent: Intent): Promise<Workstation> {
     fatal: (cause) => expect.unreachable(String(cause)),
   });
   onTestFinished(() => node.stop());
-  return node.workstation;
+  return node;
 }
 
 /** A shop of one that has a past, and what lets another in. */
-async function shopWithHistory(): Promise<{ office: Workstation; invitation: string }> {
-  const office = await workstation({ kind: 'found', shop: 'Northside', name: 'Office' });
+async function shopWithHistory(changes: number) {
+  const directory = await emptyPlace();
+  const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory);
+  const office = node.workstation;
   await until('it works', () => office.health().mode === 'alone');
   const addPrinter = () => office.execute({ type: 'printer.create', maker: 'Prusa', model: 'MK4S' });
-  for (let n = 0; n < CHANGES; n += AT_ONCE) await Promise.all(Array.from({ length: AT_ONCE }, addPrinter));
-  expect(office.shop.printers.size).toBe(CHANGES);
+  for (let n = 0; n < changes; n += AT_ONCE) await Promise.all(Array.from({ length: AT_ONCE }, addPrinter));
+  expect(office.shop.printers.size).toBe(changes);
   const made = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
   if (!made.ok || made.invitation === null) throw new Error('no invitation was made');
-  return { office, invitation: made.invitation.text };
+  const restart = async () => {
+    await node.stop();
+    return start({ kind: 'goOn' }, directory);
+  };
+  return { office, invitation: made.invitation.text, restart };
 }
 
 const namesAt = (one: Workstation) => one.health().members.map(({ name }) => name);
 
 it('a newcomer knows who belongs now all through the shop’s past, and follows the log from there', async () => {
-  const { office, invitation } = await shopWithHistory();
-  const fresh = await workstation({ kind: 'goOn' });
+  const { office, invitation } = await shopWithHistory(CHANGES);
+  const { workstation: fresh } = await start({ kind: 'goOn' }, await emptyPlace());
   const seen = new Set<string>();
   const look = () => void seen.add(namesAt(fresh).join(', '));
   fresh.watch({ changes: look, reset: look });
@@ -54,4 +63,19 @@ it('a newcomer knows who belongs now all through the shop’s past, and follows 
 
   await office.manage({ action: 'rename', id: office.health().details.node, name: 'Front desk' });
   await expect.poll(() => namesAt(fresh)).toEqual(['Front desk', 'CNC-PC']);
+});
+
+it('one that leads while it goes through the shop’s past puts nobody out who joined later', async () => {
+  const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
+  const fresh = await start({ kind: 'goOn' }, await emptyPlace());
+  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it gets changes', () => fresh.workstation.shop.printers.size > 0);
+  await fresh.stop();
+  const reconfigure = vi.spyOn(Replica.prototype, 'reconfigure');
+  onTestFinished(() => reconfigure.mockRestore());
+  const last = office.appliedIndex;
+
+  const { workstation: again } = await restart();
+  await until('it has caught up', () => again.appliedIndex > last);
+  expect(reconfigure).not.toHaveBeenCalled();
 });

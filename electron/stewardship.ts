@@ -92,6 +92,7 @@ export class Stewardship {
     this.#steward = new Steward({
       self: this.#node,
       view: () => replica.core,
+      appliedIndex: () => replica.appliedIndex,
       roster,
       connected: () => links.connected(),
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,

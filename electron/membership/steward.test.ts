@@ -3,10 +3,11 @@ import type { Configuration, CoreView, Progress } from '../raft/types.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { MembershipChange } from './policy/types.ts';
 import { EMPTY_PRESENCE, sampled } from './roster/presence.ts';
-import { EMPTY_ROSTER, type MemberRow } from './roster/types.ts';
+import { EMPTY_ROSTER, type MemberRow, type Roster } from './roster/types.ts';
 import { Steward } from './steward.ts';
 
 const LAST = 100;
+const CONFIGURED_AT = 7;
 
 function row(id: string): MemberRow {
   const rest = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
@@ -28,6 +29,8 @@ class Shop {
   asked = 0;
   readonly steward: Steward;
   #online: readonly string[];
+  /** Where it has not applied everything: how far it has come, and who belonged then. */
+  #past: { index: number; roster: Roster } | null = null;
 
   constructor(voters: string, learners: string) {
     const ids = Array.from(voters + learners);
@@ -38,7 +41,10 @@ class Shop {
     this.steward = new Steward({
       self: 'A',
       view: () => view(configuration),
-      roster: () => (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
+      appliedIndex: () => this.#past?.index ?? LAST,
+      roster: () =>
+        this.#past?.roster ??
+        (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
       connected: () => new Set(this.#online),
       damaged: (peer) => this.damaged.has(peer),
       reconfigure: (change) => void this.changes.push(change),
@@ -52,6 +58,10 @@ class Shop {
       now: () => this.now,
     });
     this.pass(60_000);
+  }
+
+  hasApplied(index: number, members: string): void {
+    this.#past = { index, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
   }
 
   goes(id: string): void {
@@ -84,7 +94,7 @@ function view(configuration: Configuration): CoreView {
     lastTerm: 2,
     stable: LAST,
     configuration,
-    configurationIndex: 7,
+    configurationIndex: CONFIGURED_AT,
     configurationCommitted: true,
     committedInTerm: true,
     transferringTo: null,
@@ -209,5 +219,41 @@ describe('The leader', () => {
     shop.goes('D');
     shop.pass(3_600_000);
     expect(shop.samples).toEqual(['ABCD', 'ABC']);
+  });
+});
+
+describe('A leader that has not applied all of its log', () => {
+  it.each([
+    ['puts nobody out who came later', 'A'],
+    ['takes nobody back who was removed later', 'ABCDX'],
+  ])('%s', (_, members) => {
+    const shop = new Shop('ABC', 'D');
+    shop.hasApplied(CONFIGURED_AT - 1, members);
+    shop.pass(60_000);
+    expect(shop.changes).toEqual([]);
+  });
+
+  it('does not raise the shop to rules that one who came later does not know', () => {
+    const shop = new Shop('A', 'B');
+    shop.inForce = RULES_VERSION - 1;
+    shop.known.set('B', RULES_VERSION - 1);
+    shop.hasApplied(CONFIGURED_AT - 1, 'A');
+    shop.pass(1_000);
+    expect(shop.raised).toEqual([]);
+  });
+
+  it('goes on from the newest configuration, since in a flood it may never have applied everything', () => {
+    const shop = new Shop('ABC', 'D');
+    shop.hasApplied(CONFIGURED_AT, 'ABCDE');
+    shop.pass(250);
+    expect(shop.changes).toMatchObject([{ learners: ['D', 'E'] }]);
+  });
+
+  it('still hands over when it is about to go', () => {
+    const shop = new Shop('ABC', 'D');
+    shop.hasApplied(CONFIGURED_AT - 1, 'ABC');
+    shop.steward.quits('A', true);
+    shop.pass(250);
+    expect(shop.handedOver).toHaveLength(1);
   });
 });

@@ -27,6 +27,8 @@ export type StewardPorts = Readonly<{
   self: NodeId;
   view: () => CoreView;
   roster: () => Roster;
+  /** The entry that `roster` is as of. The core's `applied` is ahead of it by what waits to be applied. */
+  appliedIndex: () => Index;
   connected: () => ReadonlySet<NodeId>;
   /** Whether that peer said that its disk has forgotten something; it says so long before it counts as stable. */
   damaged: (peer: NodeId) => boolean;
@@ -135,8 +137,17 @@ export class Steward {
     return { ...core, lastIndex };
   }
 
+  /**
+   * A configuration counts once it is in the log (Raft §6), the roster only as it is applied: after a start a node may lead while
+   * its roster is older than the one that the configuration was made from.
+   */
+  #hasAppliedConfiguration({ configurationIndex }: CoreView): boolean {
+    return this.#ports.appliedIndex() >= configurationIndex;
+  }
+
   /** Raises the shop to newer rules once everybody who has to knows them; till then, who does not. */
-  #upgrade({ role, configuration, committedInTerm }: CoreView): readonly Reason[] {
+  #upgrade(core: CoreView): readonly Reason[] {
+    const { role, configuration, committedInTerm } = core;
     const { self, roster, versions, raise } = this.#ports;
     const { inForce, known, age } = versions();
     if (inForce >= RULES_VERSION) return [];
@@ -148,7 +159,8 @@ export class Steward {
       known,
       age,
     });
-    if (to > inForce && role === 'leader' && committedInTerm) raise(to);
+    if (to > inForce && role === 'leader' && committedInTerm && this.#hasAppliedConfiguration(core))
+      raise(to);
     return missing.length === 0 ? [] : [{ kind: 'upgrade', who: missing }];
   }
 
@@ -237,6 +249,7 @@ export class Steward {
       configuration: core.configuration,
       configurationIndex: core.configurationIndex,
       configurationCommitted: core.configurationCommitted,
+      configurationApplied: this.#hasAppliedConfiguration(core),
       lastIndex: core.lastIndex,
       members,
     };

@@ -17,7 +17,9 @@ export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRul
   // One change in flight.
   if (configuration.outgoing.length > 0 || !configurationCommitted) return NOTHING;
   // Raft's own condition (Raft §6, as corrected in 2015): what earlier leaders changed is settled by then.
-  if (!committedOwnTerm) return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
+  // And a roster from before the configuration would put out who came since, and take back who went.
+  if (!committedOwnTerm || !knowledge.configurationApplied)
+    return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
   const plan = planVoters(knowledge, rules);
   const voters = plan.voters.map(({ id }) => id);
   const learners = knowledge.members

@@ -39,6 +39,7 @@ const Known: fc.Arbitrary<Knowledge> = fc
     outgoing: seldom(),
     configurationCommitted: seldom().map((not) => !not),
     committedOwnTerm: seldom().map((not) => !not),
+    configurationApplied: seldom().map((not) => !not),
     leadingSince: fc.constantFrom(NOW - 100_000, NOW - 10_000, NOW - 9_999),
   })
   .map(({ facts, size, unlearned, outgoing, ...more }) => {
@@ -172,7 +173,11 @@ describe('In whatever situation', () => {
   it('nothing is proposed while a change is in flight, or before anything of the own term is committed', () => {
     always(({ known }) => {
       expect(known.configuration.outgoing).toEqual([]);
-      expect(known).toMatchObject({ configurationCommitted: true, committedOwnTerm: true });
+      expect(known).toMatchObject({
+        configurationCommitted: true,
+        configurationApplied: true,
+        committedOwnTerm: true,
+      });
     });
   });
 
@@ -219,6 +224,7 @@ describe('In whatever situation', () => {
           ...known,
           configurationCommitted: true,
           committedOwnTerm: true,
+          configurationApplied: true,
           configuration: { ...known.configuration, outgoing: [] },
         };
         let changes = 0;

@@ -43,6 +43,8 @@ export type Knowledge = Readonly<{
   configuration: Configuration;
   configurationIndex: Index;
   configurationCommitted: boolean;
+  /** Until it is, `members` may be those of the shop's past. */
+  configurationApplied: boolean;
   lastIndex: Index;
   /** The roster, in the order of admission. */
   members: readonly MemberFacts[];

@@ -51,6 +51,7 @@ export function shop(
     self: voters.charAt(0),
     leadingSince: NOW - 3_600_000,
     committedOwnTerm: true,
+    configurationApplied: true,
     configuration: {
       voters: letters(voters),
       outgoing: [],
