@@ -319,6 +319,7 @@ export class Stewardship {
       leads: () => replica.core.role === 'leader',
       // A leader knows what is committed only once an entry of its own term is (Raft §8).
       hasAppliedAll: () => replica.core.committedInTerm && replica.appliedIndex >= replica.core.commit,
+      rules: () => replica.rules,
       connected: () => links.connected(),
       tell: (to, aside) => replica.tell(to, aside),
       submit,
@@ -340,11 +341,7 @@ export class Stewardship {
   #createDesk(): Desk {
     const { founding, roster, submit, changed, log } = this.#options;
     const { clusterId, shop } = founding;
-    const authority = (): AuthorityKey | null => {
-      const generation = roster().authorities.at(-1)?.generation ?? -1;
-      const privateKey = this.#keys.get(generation);
-      return privateKey === undefined ? null : { generation, privateKey };
-    };
+    const authority = () => this.#succession.signer();
     return new Desk({
       shop: () => {
         const own = memberOf(roster(), this.#node);

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, afterAll, expect, it, onTestFinished } from 'vitest';
 import { MISCOUNTED } from '../shared/domain/testing/miscounted.ts';
+import { createKeyStore } from './membership/identity/key-store.ts';
 import { unpackOlder } from './testing/older/unpack.ts';
-import { createShop, type ShopProcesses } from './testing/shop-processes.ts';
+import { createShop, type ShopProcesses, startShop } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
 
 /** More than the workstations apply between two comparisons of what they hold. */
@@ -265,4 +266,29 @@ it('corrects what earlier rules left promised once all workstations are updated'
   await work(shop, 'new', MANY);
   await sameEverywhere(shop);
   for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
+});
+
+/** Has the first one lead, and remove the third; resolves when the second has the key that follows. */
+async function removeThird(shop: ShopProcesses): Promise<void> {
+  const manage = async (action: object) =>
+    expect((await send(shop.url(1), '/api/v2/membership', action)).body).toMatchObject({ ok: true });
+  // Whoever quits hands over to one that is always on.
+  await manage({ action: 'pin', id: shop.id(1), pinned: true });
+  for (let leader; (leader = await shop.untilLed()) !== 1;) await shop.restart(leader, 'SIGTERM');
+  await manage({ action: 'remove', id: shop.id(3) });
+  // It keeps a key only once it has applied the entry that vouches for it.
+  const store = createKeyStore(shop.directory(2));
+  await until('the new key', async () => (await store.readAuthorities()).length === 2);
+}
+
+it('gives the key that follows a removal to an older program', async () => {
+  const { shop, update } = await oldShop(5);
+  await update(1);
+  await removeThird(shop);
+});
+
+it('gives the key that follows a removal under today’s rules as well', async () => {
+  const shop = await startShop();
+  onTestFinished(() => shop.stopAll());
+  await removeThird(shop);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Aside } from './asides.ts';
 import { applyRoster } from './roster/roster.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from './roster/types.ts';
@@ -8,6 +9,7 @@ import { Succession } from './succession.ts';
 class Shop {
   roster: Roster;
   leader = 'a';
+  rules = RULES_VERSION;
   readonly nodes = new Map<string, { succession: Succession; keys: Map<number, string> }>();
   /** Those that are switched off. */
   readonly away = new Set<string>();
@@ -37,6 +39,7 @@ class Shop {
       roster: () => this.behind.get(id) ?? this.roster,
       hasAppliedAll: () => !this.behind.has(id),
       leads: () => this.leader === id,
+      rules: () => this.rules,
       connected,
       tell: (to, aside: Aside) => {
         this.happened.push(`${id} tells ${to} ${aside.type}`);
@@ -66,6 +69,12 @@ class Shop {
       failed: (cause) => this.failures.push(cause),
     });
     return { succession, keys };
+  }
+
+  /** What was submitted is committed after all, in its order. */
+  commit(): void {
+    for (const command of this.uncommitted ?? []) this.apply(command);
+    this.uncommitted = null;
   }
 
   apply(command: RosterCommand): void {
@@ -167,8 +176,9 @@ describe('a member that goes through the log anew', () => {
 });
 
 describe('an authority that is not committed in time', () => {
-  async function proposed(): Promise<Shop> {
+  async function proposed(rules = RULES_VERSION): Promise<Shop> {
     const shop = new Shop('a', 'b', 'c', 'd');
+    shop.rules = rules;
     shop.remove('d');
     shop.uncommitted = [];
     await shop.tick('a');
@@ -178,7 +188,7 @@ describe('an authority that is not committed in time', () => {
   it('still has its key when it is committed after another try', async () => {
     const shop = await proposed();
     await shop.tick('a');
-    for (const command of shop.uncommitted ?? []) shop.apply(command);
+    shop.commit();
     await shop.tick('a', 'b');
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual(['secret 1', 'secret 1']);
   });
@@ -189,6 +199,40 @@ describe('an authority that is not committed in time', () => {
     shop.remove('c');
     await shop.tick('a');
     expect(shop.roster.authorities.at(-1)?.certificate).toBe('secret 2');
+  });
+
+  it('does not count if somebody who was handed its key is removed first', async () => {
+    const shop = await proposed();
+    shop.remove('c');
+    shop.commit();
+    await shop.tick('a');
+    expect(shop.roster.authorities.map(({ certificate }) => certificate)).toEqual(['secret 0', 'secret 2']);
+  });
+
+  it.each([7, 8])('leaves the shop a key though another was made meanwhile, by rules %i', async (rules) => {
+    const shop = await proposed(rules);
+    shop.remove('c');
+    await shop.tick('a');
+    shop.commit();
+    for (const id of ['a', 'b', 'c']) shop.away.add(id);
+    await shop.tick('a', 'b');
+    const key = shop.roster.authorities.at(-1)?.certificate;
+    expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual([key, key]);
+  });
+
+  it('says no more than older programs can read, while the shop goes by their rules', async () => {
+    const shop = await proposed(7);
+    expect(shop.uncommitted).toStrictEqual([
+      { type: 'roster.succeed', generation: 1, certificate: 'secret 1' },
+    ]);
+  });
+
+  it('signs for no newcomer once the next leader’s is committed', async () => {
+    const shop = await proposed();
+    const { succession } = shop.nodes.get('a')!;
+    expect(succession.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
+    shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret' });
+    expect(succession.signer()).toBeNull();
   });
 
   it('gives way to the next leader’s, also where it was made', async () => {

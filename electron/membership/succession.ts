@@ -9,16 +9,27 @@
  * roster holds its certificate.
  */
 import type { Aside } from './asides.ts';
+import type { AuthorityKey } from './identity/key-store.ts';
 import { isBuried, memberOf, needsNewAuthority } from './roster/roster.ts';
 import type { Roster, RosterCommand } from './roster/types.ts';
 
 export type NewAuthority = Readonly<{ generation: number; certificate: string; privateKey: string }>;
+
+/** An authority that was made here, and after how many removals. */
+type Proposed = Readonly<{ authority: NewAuthority; tombstones: number }>;
+
+/** The rules from which `roster.succeed` may say `tombstones`: older programs would pass over such an entry. */
+const COUNTS_TOMBSTONES = 8;
+/** Keys that are remembered until the log has decided between them. */
+const MAX_CANDIDATES = 8;
 
 export type SuccessionPorts = Readonly<{
   roster: () => Roster;
   leads: () => boolean;
   /** Whether this leader's roster is the newest committed one, and none of the shop's past. */
   hasAppliedAll: () => boolean;
+  /** The version of the rules that the shop goes by. */
+  rules: () => number;
   /** Members that are connected now. */
   connected: () => Iterable<string>;
   tell: (to: string, aside: Aside) => void;
@@ -36,10 +47,10 @@ export type SuccessionPorts = Readonly<{
 
 export class Succession {
   readonly #ports: SuccessionPorts;
-  /** Handed out by a leader and not in the roster yet. */
-  #announced: { generation: number; key: string } | null = null;
-  /** Made here, after so many removals: it may be committed long after nobody waits for that any more. */
-  #proposed: { authority: NewAuthority; tombstones: number } | null = null;
+  /** Keys that a leader handed out, this one or another; an earlier one may still be the one that is committed. */
+  #candidates: readonly string[] = [];
+  /** It may be committed long after nobody waits for that any more. */
+  #proposed: Proposed | null = null;
   /** The last that were found to belong together: to find that out costs too much for every tick. */
   #checked: { certificate: string; key: string } | null = null;
   #busy = false;
@@ -68,9 +79,21 @@ export class Succession {
       if (key !== null && isOurs) tell(from, { type: 'authorityKey', generation: aside.generation, key });
     }
     if (aside.type === 'authorityKey') {
-      this.#announced = { generation: aside.generation, key: aside.key };
+      this.#remember(aside.key);
       this.tick();
     }
+  }
+
+  /** What newcomers are let in with: the newest authority's key; null while this node lacks it. */
+  signer(): AuthorityKey | null {
+    const generation = this.#ports.roster().authorities.at(-1)?.generation;
+    if (generation === undefined) return null;
+    const privateKey = this.#keyOf(generation);
+    return privateKey === null ? null : { generation, privateKey };
+  }
+
+  #remember(key: string): void {
+    if (!this.#candidates.includes(key)) this.#candidates = [...this.#candidates, key].slice(-MAX_CANDIDATES);
   }
 
   /** Null unless this node has the key of the authority that its roster knows by that generation. */
@@ -96,34 +119,34 @@ export class Succession {
     const { roster, keep, belongs, connected, tell } = this.#ports;
     const newest = roster().authorities.at(-1);
     if (newest === undefined || this.#keyOf(newest.generation) !== null) return;
-    const announced = this.#announced;
-    if (announced?.generation === newest.generation && belongs(announced.key, newest.certificate)) {
-      this.#announced = null;
-      return keep(newest.generation, announced.key);
-    }
+    const key = this.#candidates.find((candidate) => belongs(candidate, newest.certificate));
+    if (key !== undefined) return keep(newest.generation, key);
     for (const peer of connected()) tell(peer, { type: 'authorityWanted', generation: newest.generation });
   }
 
   async #succeed(): Promise<void> {
-    const { roster, keep, connected, tell, submit } = this.#ports;
-    const newest = roster().authorities.at(-1);
+    const { roster, rules, keep, connected, tell, submit } = this.#ports;
+    const signer = this.signer();
     // Without the old key nobody vouches for the new one; whoever has it leads one day, or hands it over.
-    if (newest === undefined || this.#keyOf(newest.generation) === null) return;
-    const { generation, certificate, privateKey } = await this.#successor(newest.generation + 1);
+    if (signer === null) return;
+    const { authority, tombstones } = await this.#successor(signer.generation + 1);
+    const { generation, certificate, privateKey } = authority;
+    this.#remember(privateKey);
     await keep(generation, privateKey);
     for (const peer of connected()) {
       if (memberOf(roster(), peer) !== null)
         tell(peer, { type: 'authorityKey', generation, key: privateKey });
     }
-    await submit({ type: 'roster.succeed', generation, certificate });
+    const command = { type: 'roster.succeed', generation, certificate } as const;
+    await submit(rules() >= COUNTS_TOMBSTONES ? { ...command, tombstones } : command);
   }
 
   /** The same with every try, unless somebody was removed since who may have been handed its key. */
-  async #successor(generation: number): Promise<NewAuthority> {
+  async #successor(generation: number): Promise<Proposed> {
     const roster = this.#ports.roster();
     const tombstones = roster.tombstones.length;
     if (this.#proposed?.authority.generation !== generation || this.#proposed.tombstones !== tombstones)
       this.#proposed = { authority: await this.#ports.create(roster), tombstones };
-    return this.#proposed.authority;
+    return this.#proposed;
   }
 }

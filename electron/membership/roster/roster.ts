@@ -196,11 +196,16 @@ function sample(roster: Roster, { online }: Of<'roster.sample'>, age: number): R
   return accept({ ...roster, presence: sampled(roster.presence, { hour, online, members }) }, String(hour));
 }
 
-/** Of two leaders that replaced the authority at once the first one counts. */
-function succeed(roster: Roster, { generation, certificate }: Of<'roster.succeed'>): RosterResult {
+/**
+ * Of two leaders that replaced the authority at once the first one counts; and none counts that was made before the
+ * latest removal, since the removed one may have been handed its key.
+ */
+function succeed(roster: Roster, command: Of<'roster.succeed'>): RosterResult {
+  const { generation, certificate, tombstones = roster.tombstones.length } = command;
   const newest = roster.authorities.at(-1)?.generation ?? -1;
-  if (generation !== newest + 1) return refuse(roster, { code: 'staleAuthority', params: {} });
-  const authority = { generation, certificate, tombstones: roster.tombstones.length };
+  if (generation !== newest + 1 || tombstones !== roster.tombstones.length)
+    return refuse(roster, { code: 'staleAuthority', params: {} });
+  const authority = { generation, certificate, tombstones };
   return accept({ ...roster, authorities: [...roster.authorities, authority] }, String(generation));
 }
 

@@ -148,6 +148,8 @@ export const RosterCommand = z.discriminatedUnion('type', [
     type: z.literal('roster.succeed'),
     generation: z.int().positive(),
     certificate: z.string().min(1).max(4_096),
+    /** How many there were before its key was handed out; not said before version 8 of the rules. */
+    tombstones: z.int().nonnegative().optional(),
   }),
 ]);
 export type RosterCommand = Readonly<z.output<typeof RosterCommand>>;
