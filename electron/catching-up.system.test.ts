@@ -10,7 +10,7 @@ import type { Workstation } from './workstation-interface.ts';
 
 /** More than are applied in one slice, and fewer than a snapshot is taken for. */
 const CHANGES = 1_000;
-/** Likewise, and so many that a workstation leads before it has applied them. */
+/** So many that a workstation leads before it has applied them; a snapshot of them is taken only at rest. */
 const MANY_CHANGES = 20_000;
 const AT_ONCE = 100;
 

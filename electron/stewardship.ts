@@ -45,7 +45,7 @@ export type StewardshipOptions = Readonly<{
   replica: Pick<
     Replica,
     | 'core'
-    | 'appliedIndex'
+    | 'appliedTerm'
     | 'peers'
     | 'rules'
     | 'knownRules'
@@ -92,7 +92,7 @@ export class Stewardship {
     this.#steward = new Steward({
       self: this.#node,
       view: () => replica.core,
-      appliedIndex: () => replica.appliedIndex,
+      appliedTerm: () => replica.appliedTerm,
       roster,
       connected: () => links.connected(),
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
@@ -317,8 +317,7 @@ export class Stewardship {
     return new Succession({
       roster,
       leads: () => replica.core.role === 'leader',
-      // A leader knows what is committed only once an entry of its own term is (Raft §8).
-      hasAppliedAll: () => replica.core.committedInTerm && replica.appliedIndex >= replica.core.commit,
+      appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
       rules: () => replica.rules,
       connected: () => links.connected(),
       tell: (to, aside) => replica.tell(to, aside),

@@ -7,7 +7,7 @@ import { EMPTY_ROSTER, type MemberRow, type Roster } from './roster/types.ts';
 import { Steward } from './steward.ts';
 
 const LAST = 100;
-const CONFIGURED_AT = 7;
+const TERM = 2;
 
 function row(id: string): MemberRow {
   const rest = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
@@ -30,7 +30,7 @@ class Shop {
   readonly steward: Steward;
   #online: readonly string[];
   /** Where it has not applied everything: how far it has come, and who belonged then. */
-  #past: { index: number; roster: Roster } | null = null;
+  #past: { term: number; roster: Roster } | null = null;
 
   constructor(voters: string, learners: string) {
     const ids = Array.from(voters + learners);
@@ -41,7 +41,7 @@ class Shop {
     this.steward = new Steward({
       self: 'A',
       view: () => view(configuration),
-      appliedIndex: () => this.#past?.index ?? LAST,
+      appliedTerm: () => this.#past?.term ?? TERM,
       roster: () =>
         this.#past?.roster ??
         (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
@@ -60,8 +60,8 @@ class Shop {
     this.pass(60_000);
   }
 
-  hasApplied(index: number, members: string): void {
-    this.#past = { index, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
+  hasApplied(term: number, members: string): void {
+    this.#past = { term, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
   }
 
   goes(id: string): void {
@@ -84,17 +84,17 @@ function view(configuration: Configuration): CoreView {
   return {
     id: 'A',
     role: 'leader',
-    term: 2,
+    term: TERM,
     vote: 'A',
     leader: 'A',
     commit: LAST,
     applied: LAST,
     firstIndex: 1,
     lastIndex: LAST,
-    lastTerm: 2,
+    lastTerm: TERM,
     stable: LAST,
     configuration,
-    configurationIndex: CONFIGURED_AT,
+    configurationIndex: 7,
     configurationCommitted: true,
     committedInTerm: true,
     transferringTo: null,
@@ -228,7 +228,7 @@ describe('A leader that has not applied all of its log', () => {
     ['takes nobody back who was removed later', 'ABCDX'],
   ])('%s', (_, members) => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(CONFIGURED_AT - 1, members);
+    shop.hasApplied(TERM - 1, members);
     shop.pass(60_000);
     expect(shop.changes).toEqual([]);
   });
@@ -237,21 +237,21 @@ describe('A leader that has not applied all of its log', () => {
     const shop = new Shop('A', 'B');
     shop.inForce = RULES_VERSION - 1;
     shop.known.set('B', RULES_VERSION - 1);
-    shop.hasApplied(CONFIGURED_AT - 1, 'A');
+    shop.hasApplied(TERM - 1, 'A');
     shop.pass(1_000);
     expect(shop.raised).toEqual([]);
   });
 
-  it('goes on from the newest configuration, since in a flood it may never have applied everything', () => {
+  it('goes on once it has come to its own term, since in a flood it may never have applied everything', () => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(CONFIGURED_AT, 'ABCDE');
+    shop.hasApplied(TERM, 'ABCDE');
     shop.pass(250);
     expect(shop.changes).toMatchObject([{ learners: ['D', 'E'] }]);
   });
 
   it('still hands over when it is about to go', () => {
     const shop = new Shop('ABC', 'D');
-    shop.hasApplied(CONFIGURED_AT - 1, 'ABC');
+    shop.hasApplied(TERM - 1, 'ABC');
     shop.steward.quits('A', true);
     shop.pass(250);
     expect(shop.handedOver).toHaveLength(1);

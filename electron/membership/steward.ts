@@ -3,7 +3,7 @@
  * other node it only listens, so that a new leader knows at once who has been there for how long.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { CoreView, Index, NodeId } from '../raft/types.ts';
+import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import { nextChange } from './policy/next-change.ts';
 import { type MembershipSaid, memberSaid } from '../../shared/contract/membership-words.ts';
 import type { Reason } from '../../shared/contract/membership-reasons.ts';
@@ -27,8 +27,8 @@ export type StewardPorts = Readonly<{
   self: NodeId;
   view: () => CoreView;
   roster: () => Roster;
-  /** The entry that `roster` is as of. The core's `applied` is ahead of it by what waits to be applied. */
-  appliedIndex: () => Index;
+  /** Of the entry that `roster` is as of. After a start a node may lead long before that is its own. */
+  appliedTerm: () => Term;
   connected: () => ReadonlySet<NodeId>;
   /** Whether that peer said that its disk has forgotten something; it says so long before it counts as stable. */
   damaged: (peer: NodeId) => boolean;
@@ -137,18 +137,9 @@ export class Steward {
     return { ...core, lastIndex };
   }
 
-  /**
-   * A configuration counts once it is in the log (Raft §6), the roster only as it is applied: after a start a node may lead while
-   * its roster is older than the one that the configuration was made from.
-   */
-  #hasAppliedConfiguration({ configurationIndex }: CoreView): boolean {
-    return this.#ports.appliedIndex() >= configurationIndex;
-  }
-
   /** Raises the shop to newer rules once everybody who has to knows them; till then, who does not. */
-  #upgrade(core: CoreView): readonly Reason[] {
-    const { role, configuration, committedInTerm } = core;
-    const { self, roster, versions, raise } = this.#ports;
+  #upgrade({ role, term, configuration }: CoreView): readonly Reason[] {
+    const { self, roster, appliedTerm, versions, raise } = this.#ports;
     const { inForce, known, age } = versions();
     if (inForce >= RULES_VERSION) return [];
     const { to, missing } = upgradeOf({
@@ -159,8 +150,7 @@ export class Steward {
       known,
       age,
     });
-    if (to > inForce && role === 'leader' && committedInTerm && this.#hasAppliedConfiguration(core))
-      raise(to);
+    if (to > inForce && role === 'leader' && appliedTerm() === term) raise(to);
     return missing.length === 0 ? [] : [{ kind: 'upgrade', who: missing }];
   }
 
@@ -217,7 +207,7 @@ export class Steward {
   }
 
   #knowledge(core: CoreView, leadingSince: number): Knowledge {
-    const { roster, self, now, damaged, versions } = this.#ports;
+    const { roster, appliedTerm, self, now, damaged, versions } = this.#ports;
     const { inForce, known } = versions();
     const time = now();
     const { members: rows, presence } = roster();
@@ -245,11 +235,10 @@ export class Steward {
       now: time,
       self,
       leadingSince,
-      committedOwnTerm: core.committedInTerm,
+      appliedOwnTerm: appliedTerm() === core.term,
       configuration: core.configuration,
       configurationIndex: core.configurationIndex,
       configurationCommitted: core.configurationCommitted,
-      configurationApplied: this.#hasAppliedConfiguration(core),
       lastIndex: core.lastIndex,
       members,
     };

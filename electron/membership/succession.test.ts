@@ -37,7 +37,7 @@ class Shop {
     const connected = () => [...this.nodes.keys()].filter((other) => other !== id && !this.away.has(other));
     const succession = new Succession({
       roster: () => this.behind.get(id) ?? this.roster,
-      hasAppliedAll: () => !this.behind.has(id),
+      appliedOwnTerm: () => !this.behind.has(id),
       leads: () => this.leader === id,
       rules: () => this.rules,
       connected,

@@ -26,8 +26,8 @@ const MAX_CANDIDATES = 8;
 export type SuccessionPorts = Readonly<{
   roster: () => Roster;
   leads: () => boolean;
-  /** Whether this leader's roster is the newest committed one, and none of the shop's past. */
-  hasAppliedAll: () => boolean;
+  /** Whether this leader has applied an entry of its own term, and so all that earlier ones committed (Raft §8). */
+  appliedOwnTerm: () => boolean;
   /** The version of the rules that the shop goes by. */
   rules: () => number;
   /** Members that are connected now. */
@@ -109,9 +109,9 @@ export class Succession {
   }
 
   async #work(): Promise<void> {
-    const { roster, leads, hasAppliedAll } = this.#ports;
+    const { roster, leads, appliedOwnTerm } = this.#ports;
     await this.#takeOver();
-    if (needsNewAuthority(roster()) && leads() && hasAppliedAll()) await this.#succeed();
+    if (needsNewAuthority(roster()) && leads() && appliedOwnTerm()) await this.#succeed();
   }
 
   /** The newest one's key: what was handed out, once the roster vouches for it; otherwise it is asked for. */

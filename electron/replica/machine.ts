@@ -106,6 +106,10 @@ export class Machine {
   get index(): Index {
     return this.#index;
   }
+  /** Of that entry. */
+  get term(): Term {
+    return this.#term;
+  }
   /** Accumulated leader-monotonic milliseconds, as of the last entry. */
   get age(): number {
     return this.#age;

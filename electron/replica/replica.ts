@@ -144,6 +144,9 @@ export class Replica {
   get appliedIndex(): Index {
     return this.#parts.state.machine.index;
   }
+  get appliedTerm(): Term {
+    return this.#parts.state.machine.term;
+  }
 
   /** Rejects with NotApplied, OutcomeUnknown or KeyUsedOtherwise. */
   submit<C extends LogInput>(command: C, by: By = {}): Promise<AnswerTo<C>> {

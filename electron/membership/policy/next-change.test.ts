@@ -321,7 +321,7 @@ describe('Quitting, or going to sleep', () => {
     },
     {
       rule: 'also before it has committed anything',
-      given: shop('ABC', 'ABC', { A: quitting }, { committedOwnTerm: false }),
+      given: shop('ABC', 'ABC', { A: quitting }, { appliedOwnTerm: false }),
       then: '-',
       hands: 'B',
     },
@@ -497,7 +497,7 @@ describe('Guards', () => {
       then: '-',
       says: [],
     },
-    { rule: 'nor before something of its own term is', given: swap({ committedOwnTerm: false }), then: '-' },
+    { rule: 'nor before something of its own term is', given: swap({ appliedOwnTerm: false }), then: '-' },
     {
       rule: 'a new leader judges nobody for one grace period (edge case 37)',
       given: swap({ leadingSince: NOW - 9_999 }),

@@ -13,13 +13,12 @@ const NOTHING: Decision = { change: null, reasons: [], handOverTo: null };
 
 /** What to propose now, or what is waited for. To be asked of a leader only. */
 export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRules): Decision {
-  const { configuration, configurationCommitted, committedOwnTerm, configurationIndex } = knowledge;
+  const { configuration, configurationCommitted, appliedOwnTerm, configurationIndex } = knowledge;
   // One change in flight.
   if (configuration.outgoing.length > 0 || !configurationCommitted) return NOTHING;
   // Raft's own condition (Raft §6, as corrected in 2015): what earlier leaders changed is settled by then.
-  // And a roster from before the configuration would put out who came since, and take back who went.
-  if (!committedOwnTerm || !knowledge.configurationApplied)
-    return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
+  // Applied, and not only committed: a past roster would put out who came since, and take back who went.
+  if (!appliedOwnTerm) return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
   const plan = planVoters(knowledge, rules);
   const voters = plan.voters.map(({ id }) => id);
   const learners = knowledge.members

@@ -38,8 +38,7 @@ const Known: fc.Arbitrary<Knowledge> = fc
     unlearned: seldom(),
     outgoing: seldom(),
     configurationCommitted: seldom().map((not) => !not),
-    committedOwnTerm: seldom().map((not) => !not),
-    configurationApplied: seldom().map((not) => !not),
+    appliedOwnTerm: seldom().map((not) => !not),
     leadingSince: fc.constantFrom(NOW - 100_000, NOW - 10_000, NOW - 9_999),
   })
   .map(({ facts, size, unlearned, outgoing, ...more }) => {
@@ -173,11 +172,7 @@ describe('In whatever situation', () => {
   it('nothing is proposed while a change is in flight, or before anything of the own term is committed', () => {
     always(({ known }) => {
       expect(known.configuration.outgoing).toEqual([]);
-      expect(known).toMatchObject({
-        configurationCommitted: true,
-        configurationApplied: true,
-        committedOwnTerm: true,
-      });
+      expect(known).toMatchObject({ configurationCommitted: true, appliedOwnTerm: true });
     });
   });
 
@@ -223,8 +218,7 @@ describe('In whatever situation', () => {
         let now: Knowledge = {
           ...known,
           configurationCommitted: true,
-          committedOwnTerm: true,
-          configurationApplied: true,
+          appliedOwnTerm: true,
           configuration: { ...known.configuration, outgoing: [] },
         };
         let changes = 0;

@@ -38,13 +38,11 @@ export type Knowledge = Readonly<{
   now: number;
   self: NodeId;
   leadingSince: number;
-  /** It has committed an entry of its own term. */
-  committedOwnTerm: boolean;
+  /** It has committed and applied an entry of its own term; until then `members` may be those of the shop's past. */
+  appliedOwnTerm: boolean;
   configuration: Configuration;
   configurationIndex: Index;
   configurationCommitted: boolean;
-  /** Until it is, `members` may be those of the shop's past. */
-  configurationApplied: boolean;
   lastIndex: Index;
   /** The roster, in the order of admission. */
   members: readonly MemberFacts[];

@@ -129,7 +129,7 @@ export class SimWorkstation {
     this.#steward = new Steward({
       self: this.id,
       view: () => replica.core,
-      appliedIndex: () => replica.appliedIndex,
+      appliedTerm: () => replica.appliedTerm,
       roster: () => replica.roster,
       connected: () => links.connected(),
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,

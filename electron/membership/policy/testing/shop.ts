@@ -50,8 +50,7 @@ export function shop(
     now: NOW,
     self: voters.charAt(0),
     leadingSince: NOW - 3_600_000,
-    committedOwnTerm: true,
-    configurationApplied: true,
+    appliedOwnTerm: true,
     configuration: {
       voters: letters(voters),
       outgoing: [],

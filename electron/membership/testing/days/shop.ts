@@ -165,7 +165,7 @@ export class Shop {
     const machine = new ShopMachine(node, {
       self: node.id,
       view: () => node.view,
-      appliedIndex: () => node.machine.index,
+      appliedTerm: () => this.cluster.checker.committed[node.machine.index - 1]?.term ?? 0,
       roster: () => this.rosterOf(own()),
       connected: () => this.connected(own()),
       damaged: (peer) => this.cluster.node(peer).view.damaged,
