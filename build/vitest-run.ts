@@ -19,7 +19,7 @@ export function vitest(args: readonly string[], results: string): readonly strin
 
 /**
  * Runs a command in the project, with this process's own streams; resolves with its exit code when it has
- * ended. Where it is signalled to stop, so is all that the command has started.
+ * ended. Where it is signalled to stop, so is all that the command has started, and this process ends by that signal.
  */
 export async function run(command: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<number> {
   const [file = '', ...args] = command;
@@ -34,14 +34,20 @@ export async function run(command: readonly string[], env: NodeJS.ProcessEnv = p
     }
   };
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const signal of signals) process.on(signal, end);
+  const received: NodeJS.Signals[] = [];
+  const passOn = (signal: NodeJS.Signals) => {
+    received.push(signal);
+    end(signal);
+  };
+  for (const signal of signals) process.on(signal, passOn);
   try {
     return await new Promise<number>((resolve, reject) => {
       child.once('error', reject);
       child.once('exit', (code) => resolve(code ?? 1));
     });
   } finally {
-    for (const signal of signals) process.off(signal, end);
+    for (const signal of signals) process.off(signal, passOn);
     end('SIGKILL');
+    for (const signal of received) process.kill(process.pid, signal);
   }
 }

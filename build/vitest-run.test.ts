@@ -1,0 +1,22 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect, it, onTestFinished } from 'vitest';
+
+/** Runs a command that goes on until it is stopped, and then says that it would run another. */
+const TWO_IN_A_ROW = `
+  import { run } from '${new URL('./vitest-run.ts', import.meta.url).href}';
+  await run([process.execPath, '-e', 'console.log("first"); setTimeout(() => {}, 60_000)']);
+  console.log('second');
+`;
+
+// Windows has no signals to send.
+it.skipIf(process.platform === 'win32')('Ctrl-C ends all, not just the suite that is under way', async () => {
+  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', TWO_IN_A_ROW]);
+  onTestFinished(() => void child.kill());
+  let said = '';
+  child.stdout.on('data', (text: Buffer) => (said += String(text)));
+  await once(child.stdout, 'data');
+  child.kill('SIGINT');
+  await once(child, 'close');
+  expect({ said, signal: child.signalCode }).toEqual({ said: 'first\n', signal: 'SIGINT' });
+});
