@@ -1,6 +1,13 @@
 /** Real workstations in the test's own process, where each step of one that catches up can be looked at. */
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { readBelonging } from './found.ts';
 import type { Intent } from './intent.ts';
+import { Stranger } from './links/testing/stranger.ts';
+import type { Address } from './links/types.ts';
+import { issueLeaf } from './membership/identity/authority.ts';
+import { createKeyStore } from './membership/identity/key-store.ts';
+import { publicKeyOf } from './membership/identity/keys.ts';
+import { LocalState } from './replica/local-state.ts';
 import { Replica } from './replica/replica.ts';
 import { runNode } from './run-node.ts';
 import { freePorts } from './testing/free-ports.ts';
@@ -14,13 +21,17 @@ const CHANGES = 1_000;
 const MANY_CHANGES = 20_000;
 const AT_ONCE = 100;
 
-async function start(intent: Intent, directory: string) {
-  const [http, link] = (await freePorts(2)).map((port) => ({ host: '127.0.0.1', port }));
+async function freeAddress(): Promise<Address> {
+  const [port = 0] = await freePorts(1);
+  return { host: '127.0.0.1', port };
+}
+
+async function start(intent: Intent, directory: string, link?: Address) {
   const node = await runNode({
     directory,
     intent,
-    http,
-    link,
+    http: await freeAddress(),
+    link: link ?? (await freeAddress()),
     console: null,
     build: 'test',
     log: () => undefined,
@@ -41,9 +52,9 @@ async function shopWithHistory(changes: number) {
   expect(office.shop.printers.size).toBe(changes);
   const made = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
   if (!made.ok || made.invitation === null) throw new Error('no invitation was made');
-  const restart = async () => {
+  const restart = async (link?: Address) => {
     await node.stop();
-    return start({ kind: 'goOn' }, directory);
+    return start({ kind: 'goOn' }, directory, link);
   };
   return { office, invitation: made.invitation.text, restart };
 }
@@ -78,4 +89,64 @@ it('one that leads while it goes through the shop’s past puts nobody out who j
   const { workstation: again } = await restart();
   await until('it has caught up', () => again.appliedIndex > last);
   expect(reconfigure).not.toHaveBeenCalled();
+});
+
+/** From now on no workstation applies anything. Returns how to let them go on. */
+function holdApplying(): () => void {
+  const held = vi.spyOn(LocalState.prototype, 'apply').mockImplementation(() => undefined);
+  onTestFinished(() => held.mockRestore());
+  return () => {
+    const [calls, states] = [[...held.mock.calls], [...held.mock.contexts]];
+    held.mockRestore();
+    calls.forEach(([entries], n) => (states[n] as LocalState).apply(entries));
+  };
+}
+
+/** Whoever has a member's disk: it says hello as that member, or under any other id that the authority's key there signs. */
+async function holderOf(directory: string) {
+  const store = createKeyStore(directory);
+  const [own, [authority], belonging] = await Promise.all([
+    store.readNode(),
+    store.readAuthorities(),
+    readBelonging(directory),
+  ]);
+  if (own === null || authority === undefined || belonging === null) throw new Error('it is no member');
+  const { clusterId, epoch } = belonging.founding;
+  return async (at: Address, to: string, node = own.node) => {
+    const publicKey = publicKeyOf(own.key);
+    const certificate = await issueLeaf(authority, { clusterId, epoch, node, publicKey });
+    const stranger = await until('it listens', async () => {
+      const dialled = await Stranger.at(at, { certificate, privateKey: own.key, chain: own.chain });
+      return dialled.socket.destroyed ? null : dialled;
+    });
+    onTestFinished(() => void stranger.socket.destroy());
+    return stranger.hello(node, to, { clusterId, epoch }).firstFrame();
+  };
+}
+
+it('one that has yet to go through the shop’s past believes neither who was removed nor the key that it took along', async () => {
+  const { office, invitation, restart } = await shopWithHistory(0);
+  const place = await emptyPlace();
+  const fresh = await start({ kind: 'goOn' }, place);
+  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it has caught up', () => fresh.workstation.appliedIndex >= office.appliedIndex);
+  const [officeId, removedId] = [office.health().details.node, fresh.workstation.health().details.node];
+  await fresh.stop();
+  const greet = await holderOf(place);
+  const submit = vi.spyOn(Replica.prototype, 'submit');
+  onTestFinished(() => submit.mockRestore());
+  await office.manage({ action: 'remove', id: removedId });
+  await until('the shop has a new key', () =>
+    submit.mock.calls.some(
+      ([{ type }], n) => type === 'roster.succeed' && submit.mock.settledResults[n]?.type === 'fulfilled',
+    ),
+  );
+
+  const link = await freeAddress();
+  const goOn = holdApplying();
+  const restarted = restart(link);
+  const answers = [await greet(link, officeId), await greet(link, officeId, 'made-up')];
+  goOn();
+  await restarted;
+  expect(answers).toMatchObject([{ refused: 'removed' }, { refused: 'refused' }]);
 });

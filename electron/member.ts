@@ -8,6 +8,7 @@ import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
 import type { Address } from './links/types.ts';
 import type { Meters } from './metrics/meters.ts';
 import { createKeyStore, startBoot } from './membership/identity/key-store.ts';
+import { Removals } from './membership/identity/removals.ts';
 import { claimRecords, type Owner, ownerOf } from './records-owner.ts';
 import { foundingOf } from './replica/founding-of.ts';
 import type { MemberEvents } from './residence.ts';
@@ -51,7 +52,10 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     const store = createKeyStore(directory);
     const identity = await withRoom(directory, () => inDirectory(directory, () => startBoot(store)));
     const authorities = await store.readAuthorities();
-    const member = { ...options, ...belonging, identity, authorities, store, storage, findings };
+    const removals = await Removals.open(store, (cause) =>
+      log(`Who was removed could not be noted for the next start: ${String(cause)}`),
+    );
+    const member = { ...options, ...belonging, identity, authorities, removals, store, storage, findings };
     workstation = await startWorkstation(member);
   } catch (cause) {
     await storage.close();

@@ -9,6 +9,7 @@ import { createTlsLinks } from './links/tls.ts';
 import type { Address } from './links/types.ts';
 import type { Discovery } from './discovery/types.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
+import type { Removals } from './membership/identity/removals.ts';
 import { judgeLink } from './membership/identity/trust.ts';
 import { memberOf, wasAdmitted } from './membership/roster/roster.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
@@ -42,6 +43,8 @@ export type WorkstationOptions = Readonly<{
   /** The keys of the shop's newest authorities, as far as they are here, and where they are kept. */
   authorities: readonly AuthorityKey[];
   store: KeyStore;
+  /** Those that it knows of, also where its log has yet to tell of them. */
+  removals: Removals;
   storage: Storage;
   /** Null: it keeps to its own computer. */
   discovery: Discovery | null;
@@ -80,7 +83,7 @@ const RETIRE_MS = 1_500;
  * when it stopped, so that what it shows never falls behind that (not once there is a leader).
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, founding, storage, identity, joined } = options;
+  const { node, founding, storage, identity, joined, removals } = options;
   const restored = await restoreOrFound(storage, founding, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
@@ -125,7 +128,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
     },
     identity: linkIdentity(roster),
-    judge: (leaf, chain, hello) => judgeLink(roster, { clusterId, epoch }, leaf, chain, hello),
+    judge: (leaf, chain, hello) =>
+      judgeLink(removals.believed(roster), { clusterId, epoch }, leaf, chain, hello),
     listen: options.link,
     peers: () => stewardship.peers(),
     onJoin: (socket) => stewardship.desk.receive(socket),
@@ -155,6 +159,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         if (joined !== null && !wasAdmitted(now, node)) return;
         if (now.authorities.length !== roster.authorities.length) links.setIdentity(linkIdentity(now));
         roster = now;
+        removals.note(now);
         stewardship.rosterChanged();
         healthChanged();
       },
@@ -253,6 +258,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       await stewardship.retire(RETIRE_MS);
       stewardship.stop();
       await replica.stop();
+      await removals.written();
     },
   };
 }

@@ -7,10 +7,11 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
-import { Boot } from '../roster/types.ts';
+import { Boot, Roster } from '../roster/types.ts';
 import type { Authority } from './authority.ts';
 import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './judge.ts';
 import { ownDirectory, ownFile } from './own-access.ts';
+import type { Believed } from './trust.ts';
 import { unwrap, wrap } from './wrapping.ts';
 
 const FORMAT = 1;
@@ -42,6 +43,9 @@ const AuthorityFile = z.strictObject({
     .readonly(),
 });
 
+const { members, tombstones, authorities } = Roster.unwrap().shape;
+const RemovalsFile = z.strictObject({ format: z.literal(FORMAT), members, tombstones, authorities });
+
 export type NodeIdentity = Readonly<Omit<z.output<typeof NodeFile>, 'format'>>;
 export type AuthorityKey = Pick<Authority, 'generation' | 'privateKey'>;
 
@@ -64,6 +68,9 @@ export interface KeyStore {
   readAuthorities(): Promise<readonly AuthorityKey[]>;
   /** Wrapped under the node's key, so `writeNode` comes first. Replaces one of the same generation, or the oldest. */
   writeAuthority(authority: AuthorityKey): Promise<void>;
+  /** Who was believed after the last removal that this node knows of (`removals.ts`); null: it knows of none. */
+  readRemovals(): Promise<Believed | null>;
+  writeRemovals(believed: Believed): Promise<void>;
 }
 
 /** @param directory the node's data directory */
@@ -128,6 +135,14 @@ class FileKeyStore implements KeyStore {
     );
     const keys = [...others, { generation, wrapped }].sort((a, b) => a.generation - b.generation);
     await this.#write('authority.json', AuthorityFile, { format: FORMAT, keys: keys.slice(-MAX_KEYS) });
+  }
+
+  readRemovals(): Promise<Believed | null> {
+    return this.#read('removals.json', RemovalsFile);
+  }
+
+  writeRemovals({ members, tombstones, authorities }: Believed): Promise<void> {
+    return this.#write('removals.json', RemovalsFile, { format: FORMAT, members, tombstones, authorities });
   }
 
   async #read<T>(name: string, schema: z.ZodType<T>): Promise<T | null> {

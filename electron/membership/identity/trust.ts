@@ -6,7 +6,10 @@ import { judgePeer, type PeerRefusal, type Trust } from './judge.ts';
 
 export type ShopIds = Readonly<{ clusterId: string; epoch: number }>;
 
-export function trustOf({ members, tombstones, authorities }: Roster, ids: ShopIds): Trust {
+/** What of a roster decides who is believed. */
+export type Believed = Pick<Roster, 'members' | 'tombstones' | 'authorities'>;
+
+export function trustOf({ members, tombstones, authorities }: Believed, ids: ShopIds): Trust {
   return {
     ...ids,
     authorities,
@@ -20,7 +23,7 @@ export function trustOf({ members, tombstones, authorities }: Roster, ids: ShopI
  * @param hello null: it said nothing of itself, so only the certificate counts
  */
 export function judgeLink(
-  roster: Roster,
+  roster: Believed,
   ids: ShopIds,
   leaf: Uint8Array,
   chain: readonly string[],

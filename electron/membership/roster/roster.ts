@@ -68,7 +68,7 @@ export function isBuried({ tombstones }: Roster, id: string): boolean {
   return tombstones.some((tombstone) => tombstone.id === id);
 }
 
-export function memberOf({ members }: Roster, id: string): MemberRow | null {
+export function memberOf({ members }: Pick<Roster, 'members'>, id: string): MemberRow | null {
   return members.find((member) => member.id === id) ?? null;
 }
 

@@ -1,0 +1,100 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { emptyPlace } from '../../testing/place.ts';
+import { createKeyStore, IdentityError, type KeyStore } from './key-store.ts';
+import { Removals } from './removals.ts';
+import type { Believed } from './trust.ts';
+
+const keyOf = (id: string) => id.repeat(43);
+const ROW = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
+
+/** A letter is a workstation, or an authority. */
+const roster = (members: string, removed: string, authorities: string): Believed => ({
+  members: Array.from(members, (id) => ({ ...ROW, id, name: id, key: keyOf(id) })),
+  tombstones: Array.from(removed, (id) => ({ id, name: id, key: keyOf(id), why: 'removed', at: 0 })),
+  authorities: Array.from(authorities, (certificate, generation) => ({
+    generation,
+    certificate,
+    tombstones: generation,
+  })),
+});
+
+const ids = (rows: readonly { id: string }[]) => [...new Set(rows.map(({ id }) => id))].sort().join('');
+const told = ({ members, tombstones, authorities }: Believed) => ({
+  members: ids(members),
+  removed: ids(tombstones),
+  authorities: authorities.map(({ certificate }) => certificate).join(''),
+});
+
+const open = (store: KeyStore) => Removals.open(store, (cause) => expect.unreachable(String(cause)));
+
+/** A workstation that is started anew after its log has told these. */
+async function restartedAfter(...rosters: readonly Believed[]) {
+  const store = createKeyStore(await emptyPlace());
+  const before = await open(store);
+  for (const each of rosters) before.note(each);
+  await before.written();
+  return { store, removals: await open(store) };
+}
+
+const FOUNDED = roster('ab', '', 'X');
+const PAST = [FOUNDED, roster('abc', '', 'X'), roster('ac', 'b', 'X'), roster('ac', 'b', 'XY')];
+
+it('keeps nothing in a shop from which nobody was removed', async () => {
+  const { store, removals } = await restartedAfter(FOUNDED, roster('abc', '', 'X'));
+  expect(await store.readRemovals()).toBeNull();
+  expect(removals.believed(FOUNDED)).toBe(FOUNDED);
+});
+
+it('knows all through the past who was removed, who stayed, and the newest authority, and writes none of that again', async () => {
+  const { store, removals } = await restartedAfter(...PAST);
+  const write = vi.spyOn(store, 'writeRemovals');
+  for (const past of PAST) {
+    removals.note(past);
+    const { members, ...rest } = told(removals.believed(past));
+    expect(rest).toEqual({ removed: 'b', authorities: 'XY' });
+    expect(members).toContain('c');
+  }
+  await removals.written();
+  expect(write).not.toHaveBeenCalled();
+});
+
+it('follows the log beyond what it knew', async () => {
+  const { removals } = await restartedAfter(...PAST);
+  expect(told(removals.believed(roster('acd', 'b', 'XY'))).members).toBe('acd');
+  const later = roster('ad', 'bc', 'XY');
+  expect(removals.believed(later)).toBe(later);
+  removals.note(later);
+  expect(told(removals.believed(FOUNDED)).removed).toBe('bc');
+  await removals.written();
+});
+
+it('follows a log that went another way, or nobody who is let in by its authority would be believed', async () => {
+  const { store, removals } = await restartedAfter(...PAST, roster('a', 'bc', 'XYZ'));
+  const other = roster('ac', 'b', 'XQ');
+  removals.note(other);
+  await removals.written();
+  expect(told((await open(store)).believed(other))).toEqual(told(other));
+});
+
+it('says so when a write fails, and tries again with the next roster', async () => {
+  const store = createKeyStore(await emptyPlace());
+  const [full, failed] = [new Error('the disk is full'), vi.fn()];
+  vi.spyOn(store, 'writeRemovals').mockRejectedValueOnce(full);
+  const removals = await Removals.open(store, failed);
+  removals.note(roster('a', 'b', 'X'));
+  await removals.written();
+  expect(failed.mock.calls).toEqual([[full]]);
+  removals.note(roster('ad', 'b', 'X'));
+  await removals.written();
+  expect(told((await open(store)).believed(FOUNDED)).removed).toBe('b');
+});
+
+it('does not take a damaged file for one that says that nobody was removed', async () => {
+  const directory = await emptyPlace();
+  const store = createKeyStore(directory);
+  await store.writeRemovals(roster('a', 'b', 'X'));
+  await writeFile(join(directory, 'identity', 'removals.json'), '{"format":1}');
+  await expect(open(store)).rejects.toThrow(IdentityError);
+});
