@@ -43,8 +43,9 @@ async function start(intent: Intent, directory: string, link?: Address) {
 
 /** A shop of one that has a past, and what lets another in. */
 async function shopWithHistory(changes: number) {
+  const link = await freeAddress();
   const directory = await emptyPlace();
-  const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory);
+  const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory, link);
   const office = node.workstation;
   await until('it works', () => office.health().mode === 'alone');
   const addPrinter = () => office.execute({ type: 'printer.create', maker: 'Prusa', model: 'MK4S' });
@@ -52,11 +53,11 @@ async function shopWithHistory(changes: number) {
   expect(office.shop.printers.size).toBe(changes);
   const made = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
   if (!made.ok || made.invitation === null) throw new Error('no invitation was made');
-  const restart = async (link?: Address) => {
+  const restart = async (at?: Address) => {
     await node.stop();
-    return start({ kind: 'goOn' }, directory, link);
+    return start({ kind: 'goOn' }, directory, at);
   };
-  return { office, invitation: made.invitation.text, restart };
+  return { office, link, invitation: made.invitation.text, restart };
 }
 
 const namesAt = (one: Workstation) => one.health().members.map(({ name }) => name);
@@ -103,7 +104,7 @@ function holdApplying(): () => void {
 }
 
 /** Whoever has a member's disk: it says hello as that member, or under any other id that the authority's key there signs. */
-async function holderOf(directory: string) {
+async function holderOf(directory: string, to: string) {
   const store = createKeyStore(directory);
   const [own, [authority], belonging] = await Promise.all([
     store.readNode(),
@@ -112,7 +113,7 @@ async function holderOf(directory: string) {
   ]);
   if (own === null || authority === undefined || belonging === null) throw new Error('it is no member');
   const { clusterId, epoch } = belonging.founding;
-  return async (at: Address, to: string, node = own.node) => {
+  return async (at: Address, node = own.node) => {
     const publicKey = publicKeyOf(own.key);
     const certificate = await issueLeaf(authority, { clusterId, epoch, node, publicKey });
     const stranger = await until('it listens', async () => {
@@ -120,33 +121,55 @@ async function holderOf(directory: string) {
       return dialled.socket.destroyed ? null : dialled;
     });
     onTestFinished(() => void stranger.socket.destroy());
-    return stranger.hello(node, to, { clusterId, epoch }).firstFrame();
+    await stranger.hello(node, to, { clusterId, epoch }).firstFrame();
+    return stranger;
   };
 }
 
-it('one that has yet to go through the shop’s past believes neither who was removed nor the key that it took along', async () => {
-  const { office, invitation, restart } = await shopWithHistory(0);
+/** A shop of one, and a former second workstation in other hands. `remove` resolves once the shop has a new key. */
+async function shopWithStolenDisk() {
+  const shop = await shopWithHistory(0);
+  const { office, invitation } = shop;
   const place = await emptyPlace();
   const fresh = await start({ kind: 'goOn' }, place);
   await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
   await until('it has caught up', () => fresh.workstation.appliedIndex >= office.appliedIndex);
-  const [officeId, removedId] = [office.health().details.node, fresh.workstation.health().details.node];
+  const [officeId, id] = [office.health().details.node, fresh.workstation.health().details.node];
   await fresh.stop();
-  const greet = await holderOf(place);
   const submit = vi.spyOn(Replica.prototype, 'submit');
   onTestFinished(() => submit.mockRestore());
-  await office.manage({ action: 'remove', id: removedId });
-  await until('the shop has a new key', () =>
+  const hasNewKey = () =>
     submit.mock.calls.some(
       ([{ type }], n) => type === 'roster.succeed' && submit.mock.settledResults[n]?.type === 'fulfilled',
-    ),
-  );
+    );
+  const remove = async () => {
+    await office.manage({ action: 'remove', id });
+    await until('the shop has a new key', hasNewKey);
+  };
+  return { ...shop, remove, greet: await holderOf(place, officeId) };
+}
+
+it('one that has yet to go through the shop’s past believes neither who was removed nor the key that it took along', async () => {
+  const { remove, greet, restart } = await shopWithStolenDisk();
+  await remove();
 
   const link = await freeAddress();
   const goOn = holdApplying();
   const restarted = restart(link);
-  const answers = [await greet(link, officeId), await greet(link, officeId, 'made-up')];
-  goOn();
+  const strangers = await Promise.all([greet(link), greet(link, 'made-up')]).finally(goOn);
   await restarted;
-  expect(answers).toMatchObject([{ refused: 'removed' }, { refused: 'refused' }]);
+  expect(strangers.map(({ frames }) => frames)).toMatchObject([
+    [{ refused: 'removed' }],
+    [{ refused: 'refused' }],
+  ]);
+});
+
+it('a link that a member opened under a made-up id ends with the key that signed it', async () => {
+  const { link, remove, greet } = await shopWithStolenDisk();
+  const stranger = await greet(link, 'made-up');
+  expect(stranger.frames[0]).toMatchObject({ name: 'Office' });
+
+  await remove();
+  await stranger.closed;
+  expect(stranger.frames.at(-1)).toMatchObject({ refused: 'refused' });
 });

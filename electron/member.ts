@@ -1,5 +1,6 @@
 /** Starts the member of a shop that a data directory is: opens its records, begins its boot, runs it. */
 import { trouble } from '../shared/contract/troubles.ts';
+import { messageOf } from '../shared/contract/message-of.ts';
 import type { Finding } from '../shared/contract/health.ts';
 import { watchRoom } from './disk-room.ts';
 import type { Discovery } from './discovery/types.ts';
@@ -52,9 +53,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     const store = createKeyStore(directory);
     const identity = await withRoom(directory, () => inDirectory(directory, () => startBoot(store)));
     const authorities = await store.readAuthorities();
-    const removals = await Removals.open(store, (cause) =>
-      log(`Who was removed could not be noted for the next start: ${String(cause)}`),
-    );
+    const removals = await Removals.open(store, (cause) => log(messageOf(cause)));
     const member = { ...options, ...belonging, identity, authorities, removals, store, storage, findings };
     workstation = await startWorkstation(member);
   } catch (cause) {

@@ -15,6 +15,7 @@ import { reaches } from './membership/dial-back.ts';
 import { createAuthority } from './membership/identity/authority.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
 import { publicKeyOf } from './membership/identity/keys.ts';
+import type { Believed } from './membership/identity/trust.ts';
 import { signAsAuthority } from './membership/joining/authority-proof.ts';
 import { keyOfCertificate, publicKeyIn } from './membership/joining/certificate-key.ts';
 import { Desk } from './membership/joining/desk.ts';
@@ -42,6 +43,8 @@ export type StewardshipOptions = Readonly<{
   http: Address | null;
   /** The roster in force: the log's, or what this node was told when it joined. */
   roster: () => Roster;
+  /** What links are judged by: the same, or more where the log is behind what this node knew. */
+  believed: () => Believed;
   replica: Pick<
     Replica,
     | 'core'
@@ -79,6 +82,8 @@ export class Stewardship {
   readonly #stops: (() => void)[] = [];
   /** What members said about reaching this one, newest last. */
   readonly #reached = new Map<string, boolean>();
+  /** The certificate of the newest authority that links were judged by. */
+  #authority: string | undefined;
   #bound: Address | null = null;
   #quitting = false;
   #arriving = false;
@@ -138,10 +143,10 @@ export class Stewardship {
 
   /** The roster changed: who was removed is cut off at once, open sockets included. */
   rosterChanged(): void {
-    const { roster, links, ended } = this.#options;
+    const { roster, ended } = this.#options;
     const now = roster();
     if (isBuried(now, this.#node)) return ended('removed');
-    for (const peer of links.connected()) if (isBuried(now, peer)) links.disconnect(peer, 'removed');
+    this.#cutOff();
     this.#book.replace(
       'roster',
       now.members.map(({ id, addresses }) => [id, addresses] as const),
@@ -252,6 +257,22 @@ export class Stewardship {
     for (const stop of this.#stops.splice(0)) stop();
     this.desk.stop();
     this.#options.discovery?.announce(null);
+  }
+
+  /**
+   * Links are judged when they open. Who holds an authority's key can open one under any id, so with another authority those of
+   * unknown ids are closed, too: a member that this node has yet to hear of dials again, and is judged anew.
+   */
+  #cutOff(): void {
+    const { links } = this.#options;
+    const believed = this.#options.believed();
+    const authority = believed.authorities.at(-1)?.certificate;
+    const isAnother = authority !== this.#authority;
+    this.#authority = authority;
+    for (const peer of links.connected()) {
+      if (isBuried(believed, peer)) links.disconnect(peer, 'removed');
+      else if (isAnother && memberOf(believed, peer) === null) links.disconnect(peer, 'refused');
+    }
   }
 
   #tick(): void {

@@ -114,6 +114,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const { clusterId, epoch } = founding;
   // Until the log has said who belongs, its first entry's word counts, or what this node was told when it joined.
   let roster: Roster = joined ?? rosterOf(founding);
+  removals.note(roster);
+  const believed = () => removals.believed(roster);
   const linkIdentity = ({ authorities }: Roster) => ({
     certificate: identity.leaf,
     privateKey: identity.key,
@@ -128,8 +130,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
     },
     identity: linkIdentity(roster),
-    judge: (leaf, chain, hello) =>
-      judgeLink(removals.believed(roster), { clusterId, epoch }, leaf, chain, hello),
+    judge: (leaf, chain, hello) => judgeLink(believed(), { clusterId, epoch }, leaf, chain, hello),
     listen: options.link,
     peers: () => stewardship.peers(),
     onJoin: (socket) => stewardship.desk.receive(socket),
@@ -187,6 +188,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const stewardship: Stewardship = new Stewardship({
     ...options,
     roster: () => roster,
+    believed,
     replica,
     links,
     submit,

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { emptyPlace } from '../../testing/place.ts';
-import { createKeyStore, IdentityError, type KeyStore } from './key-store.ts';
+import { createKeyStore, type KeyStore, NewerIdentityError } from './key-store.ts';
 import { Removals } from './removals.ts';
 import type { Believed } from './trust.ts';
 
@@ -20,7 +20,11 @@ const roster = (members: string, removed: string, authorities: string): Believed
   })),
 });
 
-const ids = (rows: readonly { id: string }[]) => [...new Set(rows.map(({ id }) => id))].sort().join('');
+const ids = (rows: readonly { id: string }[]) =>
+  rows
+    .map(({ id }) => id)
+    .sort()
+    .join('');
 const told = ({ members, tombstones, authorities }: Believed) => ({
   members: ids(members),
   removed: ids(tombstones),
@@ -91,10 +95,23 @@ it('says so when a write fails, and tries again with the next roster', async () 
   expect(told((await open(store)).believed(FOUNDED)).removed).toBe('b');
 });
 
-it('does not take a damaged file for one that says that nobody was removed', async () => {
+async function storeWith(text: string): Promise<KeyStore> {
   const directory = await emptyPlace();
   const store = createKeyStore(directory);
-  await store.writeRemovals(roster('a', 'b', 'X'));
-  await writeFile(join(directory, 'identity', 'removals.json'), '{"format":1}');
-  await expect(open(store)).rejects.toThrow(IdentityError);
+  await store.writeRemovals(FOUNDED);
+  await writeFile(join(directory, 'identity', 'removals.json'), text);
+  return store;
+}
+
+it('says so when its file is damaged, and has the log fill it anew', async () => {
+  const [store, failed] = [await storeWith('{"format":1}'), vi.fn()];
+  const removals = await Removals.open(store, failed);
+  expect(String(failed.mock.lastCall)).toMatch(/removals\.json is damaged/);
+  removals.note(roster('a', 'b', 'X'));
+  await removals.written();
+  expect(told((await open(store)).believed(FOUNDED)).removed).toBe('b');
+});
+
+it('refuses the file of a newer program', async () => {
+  await expect(open(await storeWith('{"format":2}'))).rejects.toThrow(NewerIdentityError);
 });

@@ -3,7 +3,8 @@
  * through, at every start and after the records were put aside, and it tells the shop's past first, in which the removed belong
  * and the key that they took along signs. So the newest removals are kept beside the workstation's identity, too.
  */
-import type { KeyStore } from './key-store.ts';
+import { memberOf } from '../roster/roster.ts';
+import { type KeyStore, NewerIdentityError } from './key-store.ts';
 import type { Believed } from './trust.ts';
 
 type Store = Pick<KeyStore, 'readRemovals' | 'writeRemovals'>;
@@ -24,19 +25,26 @@ export class Removals {
   }
 
   /**
-   * Rejects with IdentityError.
-   * @param failed told of a write that failed; it is tried again with the next `note`
+   * Rejects with NewerIdentityError.
+   * @param failed told of a file that cannot be read, which the log then fills anew, and of a write that failed, which is tried
+   * again with the next `note`
    */
   static async open(store: Store, failed: (cause: unknown) => void): Promise<Removals> {
-    return new Removals(store, await store.readRemovals(), failed);
+    const kept = await store.readRemovals().catch((cause: unknown) => {
+      if (cause instanceof NewerIdentityError) throw cause;
+      failed(cause);
+      return null;
+    });
+    return new Removals(store, kept, failed);
   }
 
   /** What links are judged by while that is the roster in force. */
   believed(roster: Believed): Believed {
     const newest = this.#newest;
     if (newest === null || !leadsTo(roster, newest)) return roster;
-    // The log's own come first, with their newer boots; those of them that are gone have their tombstones.
-    return { ...newest, members: [...roster.members, ...newest.members] };
+    // The log's word on a member counts; those of them that are gone have their tombstones.
+    const others = newest.members.filter(({ id }) => memberOf(roster, id) === null);
+    return { ...newest, members: [...roster.members, ...others] };
   }
 
   /** That roster is in force now. Never throws. */

@@ -64,7 +64,7 @@ export function configured(roster: Roster, { age, isConfigured }: RosterContext)
 }
 
 /** Whether an id's certificate counts no more. */
-export function isBuried({ tombstones }: Roster, id: string): boolean {
+export function isBuried({ tombstones }: Pick<Roster, 'tombstones'>, id: string): boolean {
   return tombstones.some((tombstone) => tombstone.id === id);
 }
 
