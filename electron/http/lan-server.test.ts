@@ -9,6 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import { callLan, serveLan } from '../testing/lan.ts';
+import { watchPublicAuthorities } from '../testing/public-authorities.ts';
 import { until } from '../testing/until.ts';
 import type { LanOptions } from './lan-server.ts';
 import { ownCertificate } from './lan-certificate.ts';
@@ -233,4 +234,10 @@ describe('the server', () => {
     await Promise.all(closed);
     await (await serveLan({ port: served.port })).close();
   });
+});
+
+it('reads none of the public authorities, which would hold up every start', async () => {
+  const timesRead = watchPublicAuthorities();
+  await serve();
+  expect(timesRead()).toBe(0);
 });

@@ -3,7 +3,7 @@
  * the server on loopback, so that whatever happens here leaves that one alone.
  */
 import type { IncomingMessage } from 'node:http';
-import type { Server as TlsServer } from 'node:https';
+import type { Server as TlsServer, ServerOptions } from 'node:https';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { LanDoor } from '../../shared/contract/devices.ts';
 import type { Log } from '../viewer/log.ts';
@@ -140,7 +140,8 @@ async function listenOn(app: FastifyInstance, host: string | null, port: number)
   }
 }
 
-const TLS = { minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_MS } as const;
+/** No device shows a certificate. Without `ca` Node would read all public authorities, and hold the event loop for that. */
+const TLS = { minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_MS, ca: [] } satisfies ServerOptions;
 
 /**
  * As whom the machine may be asked for: by its names, and by the address at which the connection came in. A name that

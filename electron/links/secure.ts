@@ -22,6 +22,8 @@ export function credentialsOf(identity: LinkIdentity): Credentials {
   const context = createSecureContext({
     key: pem('PRIVATE KEY', identity.privateKey),
     cert: pem('CERTIFICATE', identity.certificate),
+    // Or Node reads some 140 public authorities, of which none counts here, and holds the event loop for up to 0.1 s.
+    ca: [],
     minVersion: 'TLSv1.3',
     maxVersion: 'TLSv1.3',
     // A resumed session would show the certificate of an earlier day.

@@ -110,7 +110,8 @@ export class ShopProcesses {
       join(this.root, 'cluster.json'),
     ];
     args.push('--node', id, '--http', `${http.host}:${http.port}`, '--link', `${link.host}:${link.port}`);
-    const env = this.#starting.env(number);
+    // Where this is set, Node reads those and all public authorities before it runs anything; a workstation asks none.
+    const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#starting.env(number) };
     const program = this.#starting.program(number);
     const child = this.#starting.apps(number)
       ? runApp({ args, env })
