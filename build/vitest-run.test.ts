@@ -18,5 +18,5 @@ it.skipIf(process.platform === 'win32')('Ctrl-C ends all, not just the suite tha
   await once(child.stdout, 'data');
   child.kill('SIGINT');
   await once(child, 'close');
-  expect({ said, signal: child.signalCode }).toEqual({ said: 'first\n', signal: 'SIGINT' });
+  expect({ said, code: child.exitCode }).toEqual({ said: 'first\n', code: 130 });
 });

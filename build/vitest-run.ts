@@ -1,6 +1,7 @@
 /** Runs vitest as a process of its own. */
 import { spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
+import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -19,7 +20,7 @@ export function vitest(args: readonly string[], results: string): readonly strin
 
 /**
  * Runs a command in the project, with this process's own streams; resolves with its exit code when it has
- * ended. Where it is signalled to stop, so is all that the command has started, and this process ends by that signal.
+ * ended. Where it is signalled to stop, so is all that the command has started, and then this process exits.
  */
 export async function run(command: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<number> {
   const [file = '', ...args] = command;
@@ -48,6 +49,7 @@ export async function run(command: readonly string[], env: NodeJS.ProcessEnv = p
   } finally {
     for (const signal of signals) process.off(signal, passOn);
     end('SIGKILL');
-    for (const signal of received) process.kill(process.pid, signal);
+    // As a shell tells it. To raise it again would not do: tsx has handlers of its own.
+    if (received[0] !== undefined) process.exit(128 + constants.signals[received[0]]);
   }
 }
