@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readBelonging } from './found.ts';
 import type { Intent } from './intent.ts';
+import { encodeFrame } from './links/frames.ts';
 import { Stranger } from './links/testing/stranger.ts';
 import type { Address } from './links/types.ts';
 import { issueLeaf } from './membership/identity/authority.ts';
@@ -168,6 +169,9 @@ it('a link that a member opened under a made-up id ends with the key that signed
   const { link, remove, greet } = await shopWithStolenDisk();
   const stranger = await greet(link, 'made-up');
   expect(stranger.frames[0]).toMatchObject({ name: 'Office' });
+  // A silent link is closed in any case.
+  const signsOfLife = setInterval(() => stranger.socket.write(encodeFrame(null)), 1_000);
+  onTestFinished(() => clearInterval(signsOfLife));
 
   await remove();
   await stranger.closed;
