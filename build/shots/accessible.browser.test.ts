@@ -5,22 +5,20 @@
 import axe from 'axe-core';
 import type { RunOptions } from 'axe-core';
 import { chromium } from 'playwright-core';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { findBrowser, launchOptions } from '../browser.ts';
 import { covered } from './covered.ts';
 import { moving } from './moving.ts';
-import { play, setUp, STAGES } from './play.ts';
-import { sayIn } from './say.ts';
+import { onStage } from './on-stage.ts';
+import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
-import type { RunningShop } from './shop.ts';
 import { untilStill } from './stagehand.ts';
 
 /** A window of 1280 × 900 whose user has zoomed to 200 %. */
 const ZOOMED = { width: 640, height: 450 };
-const USUAL = { width: 1280, height: 900 };
 
 /** Themes differ in colours alone: everything else that axe looks at is the same in both, and looked at once. */
 const OF_COLOURS: RunOptions = {
@@ -69,25 +67,13 @@ const overflow = (page: Page) =>
     ),
   );
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await chromium.launch(launchOptions(await findBrowser()));
-});
-afterAll(() => browser.close());
-
 describe.each(STAGES)('the stage %s', (stage) => {
-  let shop: RunningShop;
-  beforeAll(async () => {
-    shop = await setUp(stage);
-  });
-  afterAll(() => shop.stop());
+  const play = onStage(stage, 'en');
 
   it.each(SCENES.filter((scene) => scene.stage === stage))(
     '$name is accessible in both themes',
     async (scene) => {
-      const context = await browser.newContext({ viewport: USUAL, reducedMotion: 'reduce', locale: 'en-GB' });
-      const page = await context.newPage();
-      await play(page, shop, scene, sayIn('en'));
+      const page = await play(scene);
       const form = FORM_OF.get(scene.name);
       if (form !== undefined) await expect.poll(() => openForm(page)).toBe(form);
       expect(await page.evaluate(moving)).toEqual([]);
@@ -99,17 +85,17 @@ describe.each(STAGES)('the stage %s', (stage) => {
       await page.setViewportSize(ZOOMED);
       expect(await overflow(page)).toBeLessThanOrEqual(0);
       expect(await page.evaluate(covered)).toEqual([]);
-      await context.close();
     },
   );
 });
 
 it('what moves would be found, and not what fades or turns slowly', async () => {
+  const browser = await chromium.launch(launchOptions(await findBrowser()));
+  onTestFinished(() => browser.close());
   const page = await browser.newPage();
   await page.setContent(`<style>@keyframes go { to { transform: rotate(1turn) } } @keyframes appear { from { opacity: 0 } }</style>
     <p class="appears" style="animation: appear 2s"></p>
     <p class="slides" style="transition: transform 0.2s"></p><p class="fades" style="transition: color 0.2s"></p>
     <p class="turns" style="animation: go 0.9s infinite"></p><p class="crawls" style="animation: go 4s infinite"></p>`);
   expect(await page.evaluate(moving)).toEqual(['p.slides', 'p.turns']);
-  await page.close();
 });

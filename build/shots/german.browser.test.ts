@@ -1,14 +1,11 @@
 /** Every screen, dialog and state, in German: nothing on them is left in English but what the shop's people wrote. */
-import { chromium } from 'playwright-core';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import { sampleShop } from '../../shared/domain/sample.ts';
-import { findBrowser, launchOptions } from '../browser.ts';
 import { crowdedShop } from './crowded.ts';
-import { play, setUp, STAGES } from './play.ts';
-import { sayIn } from './say.ts';
+import { onStage } from './on-stage.ts';
+import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
-import type { RunningShop } from './shop.ts';
 
 /** Words that no English sentence is long without, and that no German one has. */
 const ENGLISH =
@@ -64,31 +61,10 @@ const OWN = [
   'glow in the dark',
 ];
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await chromium.launch(launchOptions(await findBrowser()));
-});
-afterAll(() => browser.close());
-
 describe.each(STAGES)('the stage %s', (stage) => {
-  let shop: RunningShop;
-  beforeAll(async () => {
-    shop = await setUp(stage);
-  });
-  afterAll(() => shop.stop());
+  const play = onStage(stage, 'de');
 
   it.each(SCENES.filter((scene) => scene.stage === stage))('$name speaks German', async (scene) => {
-    const context = await browser.newContext({
-      viewport: { width: 1280, height: 900 },
-      reducedMotion: 'reduce',
-      locale: 'de-DE',
-    });
-    try {
-      const page = await context.newPage();
-      await play(page, shop, scene, sayIn('de'));
-      expect(await leftInEnglish(page)).toEqual([]);
-    } finally {
-      await context.close();
-    }
+    expect(await leftInEnglish(await play(scene))).toEqual([]);
   });
 });

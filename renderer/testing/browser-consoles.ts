@@ -3,6 +3,7 @@ import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { inject } from 'vitest';
 import { findBrowser, launchOptions } from '../../build/browser.ts';
+import { openBy, openOpener } from '../../build/opener.ts';
 import { leaveKeysOnly } from './by-keys/hand.ts';
 import { PATIENCE_MS } from './consoles.ts';
 import type { Consoles, OpenOptions } from './consoles.ts';
@@ -23,6 +24,7 @@ const LOOKING =
 export async function openBrowserConsoles(url: (number: number) => string): Promise<BrowserConsoles> {
   const browser: Browser = await chromium.launch(launchOptions(await findBrowser()));
   const contexts = new Map<string, Promise<BrowserContext>>();
+  const openers = new Map<BrowserContext, Page>();
   const pages = new Set<Page>();
   const faults: string[] = [];
   const crashed = new WeakSet<Page>();
@@ -40,8 +42,16 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
       return context;
     });
   };
-  const newPage = async (context: BrowserContext) => {
-    const page = await context.newPage();
+  /** Windows that are open side by side have a process each, as their users' have; one that is alone gets a used one. */
+  const blank = async (context: BrowserContext, origin: string | null) => {
+    if (origin === null || [...pages].some((page) => page.context() === context)) return context.newPage();
+    const opener = openers.get(context) ?? (await openOpener(context, origin));
+    openers.set(context, opener);
+    return openBy(opener);
+  };
+  /** @param origin of the workstation that it will show; null: it begins in a new process in any case */
+  const newPage = async (context: BrowserContext, origin: string | null = null) => {
+    const page = await blank(context, origin);
     pages.add(page);
     if (inject('hand') === 'keyboard') leaveKeysOnly(page);
     return page;
@@ -66,6 +76,7 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
         await contextFor(`${number}`, options, (context) =>
           watchPages(context, { mayAsk, mayComplain: LOOKING, mayCrash: (page) => crashed.has(page) }, fault),
         ),
+        origin,
       );
       await page.addInitScript(forgetDraftsOnce);
       await page.goto(`${origin}/`);
@@ -76,6 +87,9 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
     async crash(_number, page) {
       crashed.add(page);
       const address = page.url();
+      // It would crash along.
+      await openers.get(page.context())?.close();
+      openers.delete(page.context());
       // Of what crashes no answer comes.
       await page.goto('chrome://crash').catch(() => undefined);
       // Playwright gives a crashed page up for good: its user would load it anew, here another tab takes its place.
