@@ -8,8 +8,12 @@ import type { Heard, Hunt, Mutant } from './types.ts';
 
 const SOURCES = fileURLToPath(new URL('../../electron/', import.meta.url));
 const HUNTER = fileURLToPath(new URL('hunter.ts', import.meta.url));
-/** A seed takes 30 ms, of the shop some seconds; what takes this long never ends. */
+/**
+ * A seed takes 30 ms, of the shop some seconds; what takes this long never ends. In the processor's time, of which a busy
+ * machine may spare none for a minute.
+ */
 const ENDLESS_MS = 60_000;
+const LOOK_MS = 1_000;
 
 /** `seeds`: how many it took. */
 export type Fate = Readonly<{ kind: 'caught'; seeds: number; by: string } | { kind: 'escaped' }>;
@@ -59,20 +63,21 @@ function planting(mutant: Mutant): Plugin {
 
 function watch(worker: Worker, { from }: Hunt): Promise<Fate> {
   let trying = from;
+  let began = process.cpuUsage();
   let timer: NodeJS.Timeout | undefined;
   return new Promise<Fate>((resolve, reject) => {
     const caught = (seed: number, by: string): Fate => ({ kind: 'caught', seeds: seed - from + 1, by });
+    timer = setInterval(() => {
+      if (process.cpuUsage(began).user / 1_000 > ENDLESS_MS) resolve(caught(trying, 'it never ends'));
+    }, LOOK_MS);
     worker.on('error', reject);
     worker.on('message', (heard: Heard) => {
-      clearTimeout(timer);
       if (heard.kind === 'escaped') resolve(heard);
-      if (heard.kind === 'caught') resolve(caught(heard.seed, heard.by));
-      if (heard.kind !== 'trying') return;
-      trying = heard.seed;
-      timer = setTimeout(() => resolve(caught(trying, 'it never ends')), ENDLESS_MS);
+      else if (heard.kind === 'caught') resolve(caught(heard.seed, heard.by));
+      else [trying, began] = [heard.seed, process.cpuUsage()];
     });
   }).finally(() => {
-    clearTimeout(timer);
+    clearInterval(timer);
     void worker.terminate();
   });
 }

@@ -32,6 +32,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'vote-forgotten',
+    foundAt: 86,
     rule: 'the vote survives a restart (fig. 2)',
     file: 'raft/server.ts',
     find: 'vote: term === hardState.term ? hardState.vote : null,',
@@ -74,6 +75,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'old-term-by-counting',
+    foundAt: 812,
     rule: 'entries of earlier terms are not committed by counting (§5.4.2, fig. 8)',
     file: 'raft/commit.ts',
     find: 'if (index <= server.commit || server.log.termAt(index) !== server.term) return false;',
@@ -131,6 +133,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'read-confirmed-by-the-past',
+    foundAt: 78,
     rule: 'only an answer to a heartbeat sent after the read confirms it',
     file: 'raft/reads.ts',
     find: '?? 0) >= round,',
@@ -195,6 +198,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'hands-over-for-ever',
+    foundAt: 436,
     rule: 'a successor that does not take over is given up',
     file: 'raft/handover.ts',
     find: 'leading.handover.ticksLeft -= 1;',
@@ -202,6 +206,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'heals-too-early',
+    foundAt: 363,
     rule: 'a damaged log is whole once an entry of the present term is committed and here',
     file: 'raft/damage.ts',
     find: '  if (server.log.termAt(known) !== server.term) return;\n',
@@ -216,6 +221,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-votes',
+    foundAt: 133,
     rule: 'whoever forgot what it acknowledged does not vote',
     file: 'raft/election.ts',
     find: 'return isDamaged(server) || leaderIsFresh',

@@ -11,6 +11,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'below-the-window-applied',
+    foundAt: 3,
     rule: 'what lies below the answers that are kept is not applied (dissertation §6.3)',
     file: 'replica/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
@@ -18,6 +19,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'key-applied-twice',
+    foundAt: 3,
     rule: 'the same Idempotency-Key gets the first answer, on whichever workstation',
     file: 'replica/keys.ts',
     find: '    if (first !== undefined) {',
@@ -25,6 +27,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'keys-not-in-snapshots',
+    foundAt: 2,
     rule: 'a snapshot holds what makes retries safe',
     file: 'replica/keys.ts',
     find: '    return recordsOf(this.#kept.freeze());',
@@ -46,6 +49,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'merged-writes-lose-entries',
+    foundAt: 3,
     rule: 'one write in place of two has the effect of both',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
@@ -67,6 +71,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'any-refusal-counts',
+    foundAt: 3,
     rule: 'a refusal of one sending says nothing of the others',
     file: 'replica/submissions.ts',
     find: '    if (pending === undefined || !pending.open.delete(attempt)) return;\n',
@@ -81,6 +86,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lagging-learner-promoted',
+    foundAt: 40,
     rule: 'whoever lags does not vote (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
     find: `  if (now - since < stableFor(flaps, rules)) return false;
@@ -91,6 +97,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'silent-voters-dropped',
+    foundAt: 3,
     rule: 'the voters never become fewer because some look dead',
     file: 'membership/policy/voters.ts',
     find: 'const substituted = departures.slice(0, candidates.length).map(({ member }) => member);',
@@ -98,6 +105,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-for-ever',
+    foundAt: 27,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
     find: '  if (!goes && !isVoteMissing(knowledge, rules)) return null;\n',

@@ -12,6 +12,11 @@ export type Mutant = Readonly<{
   /** Stands there exactly once. */
   find: string;
   replace: string;
+  /**
+   * The seed that found it, as `npm run sim:mutants` told: the tests begin to look there. Once the simulator or what it runs
+   * has changed it is a seed like any other, and they take longer.
+   */
+  foundAt?: number;
 }>;
 
 /** Seeds `from` and on, each run for so many steps. */

@@ -213,8 +213,9 @@ describe('after every command', () => {
         for (const [key, fields] of mirror) {
           const [table, id] = [key.slice(0, key.indexOf('/')), key.slice(key.indexOf('/') + 1)];
           const entity = shop[table as 'jobs'].get(id) as Record<string, unknown> | undefined;
+          // Of every record after every command: `expect` is too slow for so many that are the very same.
           for (const [name, value] of Object.entries(fields))
-            expect([key, name, entity?.[name]]).toEqual([key, name, value]);
+            if (entity?.[name] !== value) expect([key, name, entity?.[name]]).toEqual([key, name, value]);
         }
       };
     });

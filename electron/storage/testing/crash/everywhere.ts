@@ -1,7 +1,7 @@
 /** Records lives of data directories, and crashes them at every moment. */
 import './file-layer.ts';
 import { layFiles, readFiles, Recording } from './recording.ts';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Random } from '../../../raft/testing/random.ts';
@@ -30,8 +30,14 @@ const MIXED = 2;
 /** Every so many states, what opening them does is crashed as well. */
 const AGAIN_EVERY = 25;
 
+/**
+ * In memory where the system has such a place: what survives a crash is worked out from the record, so tens of thousands of
+ * real syncs would show nothing more.
+ */
+const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
+
 export async function inNew<T>(work: (directory: string) => Promise<T>): Promise<T> {
-  const directory = mkdtempSync(join(tmpdir(), 'printraft-crash-'));
+  const directory = mkdtempSync(join(SCRATCH, 'printraft-crash-'));
   try {
     return await work(directory);
   } finally {
