@@ -11,7 +11,7 @@ describe.each([
   let result: DaysResult;
   beforeAll(() => {
     result = runDays({ days: 4, machines: 10, alwaysOn, seed });
-  }, 60_000);
+  });
 
   it('lose nothing that was acknowledged, and answer as one', () => {
     // Whatever is lost, or read stale, throws; this says that there was something to lose.

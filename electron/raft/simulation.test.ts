@@ -14,7 +14,7 @@ const GROUPS = Math.min(SEEDS, 8);
 /** What went wrong with this seed, the last that happened before, and how to see it again. */
 function failure(seed: number): Error {
   const lines: string[] = [];
-  const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npx vitest run --config build/vitest.ts --project unit electron/raft/simulation`;
+  const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npx vitest run --config build/vitest.ts --project pure electron/raft/simulation`;
   try {
     runSeed(seed, { steps: STEPS, trace: (line) => lines.push(line) });
   } catch (cause) {

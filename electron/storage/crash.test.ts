@@ -7,24 +7,20 @@ import { describe, expect, it } from 'vitest';
 import { Lost } from './testing/crash/check.ts';
 import type { Sync } from './testing/crash/disk.ts';
 
-/** More by hand: `PRINTRAFT_CRASH_SEEDS=100 npm test -- --project unit electron/storage/crash`. */
+/** More by hand: `PRINTRAFT_CRASH_SEEDS=100 npm test -- --project pure electron/storage/crash`. */
 const SEEDS = Array.from({ length: Number(process.env['PRINTRAFT_CRASH_SEEDS'] ?? 6) }, (_, n) => n + 1);
 const STEPS = 24;
 
 describe('after a power failure at any moment', () => {
-  it.each(SEEDS)(
-    'all that was acknowledged is there, and nothing else (life %i)',
-    { timeout: 120_000 },
-    async (seed) => {
-      const recorded = await recordLife(seed, STEPS);
-      expect(recorded.failure).toBeNull();
-      const { states, again } = await crashEverywhere(recorded, seed);
-      console.info(
-        `life ${seed}: ${recorded.trace.ops.length} operations, ${states} crash states, ${again} of them in the middle of opening another`,
-      );
-      expect(again).toBeGreaterThan(100);
-    },
-  );
+  it.each(SEEDS)('all that was acknowledged is there, and nothing else (life %i)', async (seed) => {
+    const recorded = await recordLife(seed, STEPS);
+    expect(recorded.failure).toBeNull();
+    const { states, again } = await crashEverywhere(recorded, seed);
+    console.info(
+      `life ${seed}: ${recorded.trace.ops.length} operations, ${states} crash states, ${again} of them in the middle of opening another`,
+    );
+    expect(again).toBeGreaterThan(100);
+  });
 });
 
 describe('a disk that takes syncs for done is found out:', () => {
@@ -36,7 +32,7 @@ describe('a disk that takes syncs for done is found out:', () => {
     ['of the snapshots’ directory', (sync) => sync.kind === 'syncDirectory' && sync.path === 'snapshots'],
     ['of the data directory', (sync) => sync.kind === 'syncDirectory' && sync.path === '.'],
     ['of where forgotten records go', (sync) => sync.kind === 'syncDirectory' && sync.path === 'diverged'],
-  ])('%s', { timeout: 120_000 }, async (_, deaf) => {
+  ])('%s', async (_, deaf) => {
     const outcome = async (seed: number): Promise<unknown> => {
       const recorded = await recordLife(seed, STEPS);
       return crashEverywhere(recorded, seed, 0, deaf).catch((cause: unknown) => cause);

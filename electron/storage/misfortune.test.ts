@@ -43,7 +43,6 @@ describe('where a change of a file fails', () => {
     { code: 'ENOSPC', half: true },
   ])(
     'with $code (half of it done: $half), each in turn, the store says so, takes no more, and opens to what it had',
-    { timeout: 240_000 },
     async (failing) => {
       let [failed, states] = [0, 0];
       for (let nth = 1; ; nth++) {

@@ -10,28 +10,24 @@ const SEEDS = 24;
 const STEPS = 200;
 
 describe('a shop of real replicas under crashes, power cuts, sleep, freezing, loss, partitions, disks that hang, fail, fill up and forget, and clocks that are wrong', () => {
-  it(
-    'answers as one, loses nothing, does nothing twice, and is well again once healed',
-    { timeout: 180_000 },
-    async () => {
-      const results: ShopRunResult[] = [];
-      for (let seed = 1; seed <= SEEDS; seed++) {
-        results.push(
-          await runShop(seed, { steps: STEPS }).catch((cause: unknown) => {
-            throw new Error(`again: npm run sim -- --level shop --seed ${seed}`, { cause });
-          }),
-        );
-      }
-      const sum = (of: (result: ShopRunResult) => number) =>
-        results.reduce((all, result) => all + of(result), 0);
-      // Enough was done meanwhile to mean something.
-      expect(sum(({ counts }) => counts.writes)).toBeGreaterThan(100 * SEEDS);
-      expect(sum(({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
-      expect(sum(({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
-      const faults = new Set(results.flatMap((result) => [...result.faults.keys()]));
-      expect(faults.size).toBe(21);
-    },
-  );
+  it('answers as one, loses nothing, does nothing twice, and is well again once healed', async () => {
+    const results: ShopRunResult[] = [];
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      results.push(
+        await runShop(seed, { steps: STEPS }).catch((cause: unknown) => {
+          throw new Error(`again: npm run sim -- --level shop --seed ${seed}`, { cause });
+        }),
+      );
+    }
+    const sum = (of: (result: ShopRunResult) => number) =>
+      results.reduce((all, result) => all + of(result), 0);
+    // Enough was done meanwhile to mean something.
+    expect(sum(({ counts }) => counts.writes)).toBeGreaterThan(100 * SEEDS);
+    expect(sum(({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
+    expect(sum(({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
+    const faults = new Set(results.flatMap((result) => [...result.faults.keys()]));
+    expect(faults.size).toBe(21);
+  });
 
   it('is the same every time for the same seed', async () => {
     const trace = async () => {
