@@ -73,7 +73,7 @@ export default defineConfig({
         define,
         test: {
           name: 'system',
-          include: ['electron/**/*.system.test.ts'],
+          include: ['{electron,build}/**/*.system.test.ts'],
           globalSetup: ['build/test-build.ts'],
           fileParallelism: false,
           expect: patient,

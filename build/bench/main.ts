@@ -10,6 +10,7 @@ import { failover } from './failover.ts';
 import { floor } from './floor/floor.ts';
 import { growth } from './growth.ts';
 import { jobs } from './jobs.ts';
+import { leaveNothing } from './leave-nothing.ts';
 import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
@@ -50,6 +51,7 @@ if (!rounds.success) fail('--rounds takes a number from 1 to 100.');
 else if (unknown.length > 0)
   fail(`there is no part ${unknown.join(', ')}; there are ${PARTS.map(({ name }) => name).join(', ')}.`);
 else {
+  leaveNothing();
   const [cpu] = cpus();
   const machine = [
     `${cpus().length} × ${cpu?.model.trim() ?? 'unknown processor'}, ${Math.round(totalmem() / 2 ** 30)} GB`,

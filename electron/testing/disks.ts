@@ -10,7 +10,13 @@ export const mayMount = process.platform === 'linux' && process.getuid?.() === 0
 /** Mounts a tmpfs there until the returned function is called. @param options as mount takes them: `size=24m`, `ro` */
 export function mountUntil(directory: string, options: string): () => void {
   execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'none', directory]);
-  return () => void execFileSync('umount', ['--lazy', directory]);
+  const unmount = () => {
+    process.off('exit', unmount);
+    execFileSync('umount', ['--lazy', directory]);
+  };
+  // A run that ends early leaves none behind; first of all, since the folder around it may be removed then.
+  process.prependListener('exit', unmount);
+  return unmount;
 }
 
 /** The same until the test ends. */

@@ -1,5 +1,5 @@
 /** etcd on the same machine: three nodes on loopback, each with a directory of its own, and its load (`load.go`). */
-import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { z } from 'zod';
 import { freePorts } from '../../../electron/testing/free-ports.ts';
+import { RunningProcess } from '../../../electron/testing/running-process.ts';
 import { until } from '../../../electron/testing/until.ts';
 import type { Operation } from '../client/operations.ts';
 import type { Cluster } from '../cluster.ts';
@@ -37,7 +38,7 @@ export class Etcd {
   readonly #root: string;
   readonly #ports: readonly number[];
   readonly #load: string;
-  readonly #nodes: ChildProcess[];
+  readonly #nodes: RunningProcess[];
 
   private constructor(root: string, ports: readonly number[], load: string) {
     this.#root = root;
@@ -47,6 +48,8 @@ export class Etcd {
   }
 
   static async start(): Promise<Etcd> {
+    // Where there is none, this part fails and the others go on.
+    await run('etcd', ['--version']);
     const root = await mkdtemp(join(tmpdir(), 'printraft-etcd-'));
     const load = join(root, 'load');
     const source = fileURLToPath(new URL('./load.go', import.meta.url));
@@ -65,14 +68,14 @@ export class Etcd {
     return etcd;
   }
 
-  #spawn(n: number): ChildProcess {
+  #spawn(n: number): RunningProcess {
     const url = `http://${this.#endpoint(n)}`;
     const cluster = NODES.map((each) => `n${each}=${this.#peer(each)}`).join(',');
     const args = ['--name', `n${n}`, '--data-dir', join(this.#root, `${n}`), '--initial-cluster', cluster];
     args.push('--listen-client-urls', url, '--advertise-client-urls', url);
     args.push('--listen-peer-urls', this.#peer(n), '--initial-advertise-peer-urls', this.#peer(n));
     args.push('--logger', 'zap', '--log-level', 'error');
-    return spawn('etcd', args, { stdio: 'ignore' });
+    return new RunningProcess('etcd', args);
   }
 
   #endpoint(n: number): string {
@@ -106,7 +109,7 @@ export class Etcd {
         const url = `http://${this.#endpoint(n)}/v3/kv/put`;
         return (await fetch(url, { method: 'POST', body: put(value), signal })).ok;
       },
-      signal: (n, signal) => void this.#nodes[n]?.kill(signal),
+      signal: (n, signal) => this.#nodes[n]?.signal(signal),
       start: (n) => {
         this.#nodes[n] = this.#spawn(n);
         return Promise.resolve();
@@ -115,10 +118,7 @@ export class Etcd {
   }
 
   async stop(): Promise<void> {
-    const running = this.#nodes.filter((node) => node.exitCode === null && node.signalCode === null);
-    const ends = running.map((node) => new Promise((resolve) => node.once('exit', resolve)));
-    for (const node of running) node.kill('SIGKILL');
-    await Promise.all(ends);
+    await Promise.all(this.#nodes.map((node) => node.kill()));
     await rm(this.#root, { recursive: true, force: true });
   }
 
