@@ -2,98 +2,74 @@
  * All of membership that runs beside a member's replica: says where this workstation is, lets others in, keeps the
  * authority, decides who votes while it leads, and leaves in good order. Here the parts of `membership/` meet.
  */
-import { networkInterfaces } from 'node:os';
 import type { Finding } from '../shared/contract/health.ts';
 import { type Action, type Managed, type Membership } from '../shared/contract/membership.ts';
 import { admit } from './admission.ts';
-import type { Discovery } from './discovery/types.ts';
 import { draw } from './invitations.ts';
 import type { Address, Hello, Links, Peer, RefusalCode } from './links/types.ts';
 import { manageMember } from './member-actions.ts';
 import type { Aside } from './membership/asides.ts';
-import { reaches } from './membership/dial-back.ts';
 import { createAuthority } from './membership/identity/authority.ts';
-import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
+import type { AuthorityKey, KeyStore } from './membership/identity/key-store.ts';
 import { publicKeyOf } from './membership/identity/keys.ts';
 import type { Believed } from './membership/identity/trust.ts';
 import { signAsAuthority } from './membership/joining/authority-proof.ts';
 import { keyOfCertificate, publicKeyIn } from './membership/joining/certificate-key.ts';
 import { Desk } from './membership/joining/desk.ts';
 import { refusalSentence } from './membership/joining/refusal.ts';
-import { PeerBook } from './membership/peer-book.ts';
 import { hasExpired, isBuried, memberOf } from './membership/roster/roster.ts';
-import { type Roster, type RosterAnswer, type RosterCommand } from './membership/roster/types.ts';
 import { Steward } from './membership/steward.ts';
 import { Succession } from './membership/succession.ts';
-import { isLoopback, ownAddresses } from './own-addresses.ts';
-import type { Founding } from './replica/envelope.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
+import { Whereabouts, type WhereaboutsOptions } from './whereabouts.ts';
 
-/** How often a member looks whether the others still know where it is. */
-const ARRIVE_MS = 2_000;
-
-export type StewardshipOptions = Readonly<{
-  founding: Founding;
-  identity: NodeIdentity;
-  authorities: readonly AuthorityKey[];
-  store: KeyStore;
-  /** Null: this workstation keeps to its own computer. */
-  discovery: Discovery | null;
-  http: Address | null;
-  /** The roster in force: the log's, or what this node was told when it joined. */
-  roster: () => Roster;
-  /** What links are judged by: the same, or more where the log is behind what this node knew. */
-  believed: () => Believed;
-  replica: Pick<
-    Replica,
-    | 'core'
-    | 'appliedTerm'
-    | 'peers'
-    | 'rules'
-    | 'knownRules'
-    | 'raise'
-    | 'reconfigure'
-    | 'handOver'
-    | 'stepDown'
-    | 'listen'
-    | 'tell'
-    | 'submit'
-    | 'age'
-  >;
-  links: Pick<Links<WireMessage>, 'connected' | 'disconnect'>;
-  /** Through the log; rejects with Unavailable or UnknownOutcome. */
-  submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
-  /** Health changed. */
-  changed: () => void;
-  log: (sentence: string) => void;
-  /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
-  ended: (why: 'removed' | 'copy') => void;
-}>;
+export type StewardshipOptions = WhereaboutsOptions &
+  Readonly<{
+    authorities: readonly AuthorityKey[];
+    store: KeyStore;
+    /** What links are judged by: the roster, or more where the log is behind what this node knew. */
+    believed: () => Believed;
+    replica: Pick<
+      Replica,
+      | 'core'
+      | 'appliedTerm'
+      | 'peers'
+      | 'rules'
+      | 'knownRules'
+      | 'raise'
+      | 'reconfigure'
+      | 'handOver'
+      | 'stepDown'
+      | 'listen'
+      | 'tell'
+      | 'submit'
+      | 'age'
+    >;
+    links: Pick<Links<WireMessage>, 'connected' | 'disconnect'>;
+    /** Health changed. */
+    changed: () => void;
+    log: (sentence: string) => void;
+  }>;
 
 export class Stewardship {
   readonly desk: Desk;
   readonly #options: StewardshipOptions;
   readonly #node: string;
-  readonly #book = new PeerBook();
+  readonly #whereabouts: Whereabouts;
   readonly #steward: Steward;
   readonly #succession: Succession;
   readonly #keys = new Map<number, string>();
-  readonly #stops: (() => void)[] = [];
-  /** What members said about reaching this one, newest last. */
-  readonly #reached = new Map<string, boolean>();
   /** The certificate of the newest authority that links were judged by. */
   #authority: string | undefined;
-  #bound: Address | null = null;
   #quitting = false;
-  #arriving = false;
-  #lookedAt = -Infinity;
 
   constructor(options: StewardshipOptions) {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
     const { roster, replica, links } = options;
+    this.#whereabouts = new Whereabouts(options);
     this.#steward = new Steward({
       self: this.#node,
       view: () => replica.core,
@@ -121,50 +97,32 @@ export class Stewardship {
 
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
-    const { members } = this.#options.roster();
-    return this.#book.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
+    return this.#whereabouts.peers();
   }
 
   /** Links listen there. */
   start(bound: Address): void {
-    this.#bound = bound;
-    const { discovery } = this.#options;
-    if (discovery !== null) {
-      this.#announce();
-      this.#stops.push(discovery.watch(() => this.#looked()));
-      this.#looked();
-    }
+    this.#whereabouts.start(bound);
   }
 
   /** To be called about twice a second. */
   tick(): void {
-    if (this.#bound !== null) this.#tick();
+    if (this.#whereabouts.isStarted) this.#tick();
   }
 
   /** The roster changed: who was removed is cut off at once, open sockets included. */
   rosterChanged(): void {
     const { roster, ended } = this.#options;
-    const now = roster();
-    if (isBuried(now, this.#node)) return ended('removed');
+    if (isBuried(roster(), this.#node)) return ended('removed');
     this.#cutOff();
-    this.#book.replace(
-      'roster',
-      now.members.map(({ id, addresses }) => [id, addresses] as const),
-    );
+    this.#whereabouts.rosterChanged();
     this.#succession.tick();
-    if (this.#bound !== null) this.#announce();
   }
 
   up(peer: string, hello: Hello, remoteAddress: string): void {
-    const address = { host: remoteAddress, port: hello.link.port };
-    this.#book.connected(peer, address);
+    this.#whereabouts.connected(peer, { host: remoteAddress, port: hello.link.port });
     if (hello.quitting) this.#steward.quits(peer, true);
     else this.#steward.isBack(peer);
-    if (isLoopback(remoteAddress)) return;
-    const said = memberOf(this.#options.roster(), peer)?.addresses ?? [];
-    void reaches([address, ...said]).then((reached) =>
-      this.#options.replica.tell(peer, { type: 'dialBack', reached }),
-    );
   }
 
   aside(from: string, aside: Aside): void {
@@ -172,7 +130,7 @@ export class Stewardship {
       case 'quitting':
         return this.#steward.quits(from, aside.quitting);
       case 'dialBack':
-        this.#reached.set(from, aside.reached);
+        this.#whereabouts.dialledBack(from, aside.reached);
         return this.#options.changed();
       case 'authorityKey':
       case 'authorityWanted':
@@ -202,7 +160,7 @@ export class Stewardship {
           const newest = roster().authorities.at(-1)?.certificate ?? '';
           const authority = keyOfCertificate(Buffer.from(newest, 'base64')) ?? '';
           const others = this.peers().flatMap(({ addresses }) => addresses.slice(0, 1));
-          const addresses = [...this.#ownAddresses(), ...others];
+          const addresses = [...this.#whereabouts.own(), ...others];
           return draw(kind, { shop, clusterId, authority, addresses }, forMs);
         },
       },
@@ -224,9 +182,7 @@ export class Stewardship {
 
   /** What somebody should read about this workstation's place on the LAN. */
   findings(): readonly Finding[] {
-    const said = [...this.#reached.values()];
-    if (said.length === 0 || said.includes(true)) return [];
-    return [{ code: 'unreachable', port: this.#bound?.port ?? 0 }];
+    return this.#whereabouts.findings();
   }
 
   /** This computer is about to sleep. */
@@ -254,9 +210,8 @@ export class Stewardship {
   }
 
   stop(): void {
-    for (const stop of this.#stops.splice(0)) stop();
     this.desk.stop();
-    this.#options.discovery?.announce(null);
+    this.#whereabouts.stop();
   }
 
   /**
@@ -279,7 +234,7 @@ export class Stewardship {
     if (this.#steward.tick()) this.#options.changed();
     this.#succession.tick();
     if (this.#quitting) this.#sayQuitting(true);
-    if (performance.now() - this.#lookedAt >= ARRIVE_MS) void this.#arrive();
+    else void this.#whereabouts.arrive();
   }
 
   #sayQuitting(quitting: boolean): void {
@@ -287,50 +242,6 @@ export class Stewardship {
     this.#steward.quits(this.#node, quitting);
     for (const peer of this.#options.links.connected())
       this.#options.replica.tell(peer, { type: 'quitting', quitting });
-  }
-
-  /** Has the shop know this boot and where it is; again whenever that changed. */
-  async #arrive(): Promise<void> {
-    const { roster, identity, http, submit, ended } = this.#options;
-    const known = memberOf(roster(), this.#node);
-    if (known === null || this.#arriving || this.#quitting) return;
-    this.#lookedAt = performance.now();
-    const addresses = this.#ownAddresses();
-    const { boot } = identity;
-    const isKnown =
-      known.boot?.counter === boot.counter &&
-      known.boot.nonce === boot.nonce &&
-      JSON.stringify([known.addresses, known.http]) === JSON.stringify([addresses, http]);
-    if (isKnown) return;
-    this.#arriving = true;
-    try {
-      const answer = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
-      if (!answer.ok && answer.refusal.code === 'copy') ended('copy');
-    } catch {
-      // No majority now: it is said again.
-    } finally {
-      this.#arriving = false;
-    }
-  }
-
-  #ownAddresses(): readonly Address[] {
-    return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
-  }
-
-  #announce(): void {
-    const { discovery, founding, roster } = this.#options;
-    const { clusterId, shop } = founding;
-    const name = memberOf(roster(), this.#node)?.name ?? this.#node;
-    discovery?.announce({ clusterId, shop, node: this.#node, name, port: this.#bound?.port ?? 0 });
-  }
-
-  #looked(): void {
-    const { discovery, founding } = this.#options;
-    const ours = (discovery?.seen() ?? []).filter(({ clusterId }) => clusterId === founding.clusterId);
-    this.#book.replace(
-      'seen',
-      ours.map(({ node, hosts, port }) => [node, hosts.map((host) => ({ host, port }))] as const),
-    );
   }
 
   #createSuccession(): Succession {

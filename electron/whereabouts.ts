@@ -1,0 +1,150 @@
+/** Where the members are on the LAN, and where this one is: told by mDNS, by the log, and by dialling back. */
+import { networkInterfaces } from 'node:os';
+import type { Finding } from '../shared/contract/health.ts';
+import type { Discovery } from './discovery/types.ts';
+import type { Address, Peer } from './links/types.ts';
+import { reaches } from './membership/dial-back.ts';
+import type { NodeIdentity } from './membership/identity/key-store.ts';
+import { PeerBook } from './membership/peer-book.ts';
+import { memberOf } from './membership/roster/roster.ts';
+import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
+import { isLoopback, ownAddresses } from './own-addresses.ts';
+import type { Founding } from './replica/envelope.ts';
+import type { Replica } from './replica/replica.ts';
+
+/** How often a member looks whether the others still know where it is. */
+const ARRIVE_MS = 2_000;
+
+export type WhereaboutsOptions = Readonly<{
+  founding: Founding;
+  identity: NodeIdentity;
+  /** Null: this workstation keeps to its own computer. */
+  discovery: Discovery | null;
+  http: Address | null;
+  /** The roster in force: the log's, or what this node was told when it joined. */
+  roster: () => Roster;
+  replica: Pick<Replica, 'tell'>;
+  /** Through the log; rejects with Unavailable or UnknownOutcome. */
+  submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
+  /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
+  ended: (why: 'removed' | 'copy') => void;
+}>;
+
+export class Whereabouts {
+  readonly #options: WhereaboutsOptions;
+  readonly #node: string;
+  readonly #book = new PeerBook();
+  /** What members said about reaching this one, newest last. */
+  readonly #reached = new Map<string, boolean>();
+  #bound: Address | null = null;
+  #stopLooking: (() => void) | null = null;
+  #arriving = false;
+  #lookedAt = -Infinity;
+
+  constructor(options: WhereaboutsOptions) {
+    this.#options = options;
+    this.#node = options.identity.node;
+  }
+
+  get isStarted(): boolean {
+    return this.#bound !== null;
+  }
+
+  /** The other members and where to dial them. */
+  peers(): readonly Peer[] {
+    const { members } = this.#options.roster();
+    return this.#book.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
+  }
+
+  /** Where others can dial this one; none before `start`. */
+  own(): readonly Address[] {
+    return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
+  }
+
+  /** Links listen there. */
+  start(bound: Address): void {
+    this.#bound = bound;
+    const { discovery } = this.#options;
+    if (discovery === null) return;
+    this.#announce();
+    this.#stopLooking = discovery.watch(() => this.#looked());
+    this.#looked();
+  }
+
+  stop(): void {
+    this.#stopLooking?.();
+    this.#stopLooking = null;
+    this.#options.discovery?.announce(null);
+  }
+
+  /** Others may have moved, and this one may have another name. */
+  rosterChanged(): void {
+    this.#book.replace(
+      'roster',
+      this.#options.roster().members.map(({ id, addresses }) => [id, addresses] as const),
+    );
+    if (this.isStarted) this.#announce();
+  }
+
+  /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
+  connected(peer: string, address: Address): void {
+    const { roster, replica } = this.#options;
+    this.#book.connected(peer, address);
+    if (isLoopback(address.host)) return;
+    const said = memberOf(roster(), peer)?.addresses ?? [];
+    void reaches([address, ...said]).then((reached) => replica.tell(peer, { type: 'dialBack', reached }));
+  }
+
+  /** That peer tried to dial this one. */
+  dialledBack(peer: string, reached: boolean): void {
+    this.#reached.set(peer, reached);
+  }
+
+  /** What somebody should read about this workstation's place on the LAN. */
+  findings(): readonly Finding[] {
+    const said = [...this.#reached.values()];
+    if (said.length === 0 || said.includes(true)) return [];
+    return [{ code: 'unreachable', port: this.#bound?.port ?? 0 }];
+  }
+
+  /** Has the shop know this boot and where it is; again whenever that changed. To be called often; never rejects. */
+  async arrive(): Promise<void> {
+    if (this.#arriving || performance.now() - this.#lookedAt < ARRIVE_MS) return;
+    const { roster, identity, http, submit, ended } = this.#options;
+    const known = memberOf(roster(), this.#node);
+    if (known === null) return;
+    this.#lookedAt = performance.now();
+    const addresses = this.own();
+    const { boot } = identity;
+    const isKnown =
+      known.boot?.counter === boot.counter &&
+      known.boot.nonce === boot.nonce &&
+      JSON.stringify([known.addresses, known.http]) === JSON.stringify([addresses, http]);
+    if (isKnown) return;
+    this.#arriving = true;
+    try {
+      const answer = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
+      if (!answer.ok && answer.refusal.code === 'copy') ended('copy');
+    } catch {
+      // No majority now: it is said again.
+    } finally {
+      this.#arriving = false;
+    }
+  }
+
+  #announce(): void {
+    const { discovery, founding, roster } = this.#options;
+    const { clusterId, shop } = founding;
+    const name = memberOf(roster(), this.#node)?.name ?? this.#node;
+    discovery?.announce({ clusterId, shop, node: this.#node, name, port: this.#bound?.port ?? 0 });
+  }
+
+  #looked(): void {
+    const { discovery, founding } = this.#options;
+    const ours = (discovery?.seen() ?? []).filter(({ clusterId }) => clusterId === founding.clusterId);
+    this.#book.replace(
+      'seen',
+      ours.map(({ node, hosts, port }) => [node, hosts.map((host) => ({ host, port }))] as const),
+    );
+  }
+}
