@@ -7,7 +7,11 @@ import type { BrowserContext, Page } from 'playwright-core';
 /** A page that stays at a workstation's address and runs nothing. It ends with a page of its process that crashes. */
 export async function openOpener(context: BrowserContext, origin: string): Promise<Page> {
   const opener = await context.newPage();
-  await opener.goto(`${origin}/icon.svg`);
+  const address = `${origin}/opener`;
+  // Without an icon a browser would ask for one, and complain. Only pages of the same policy share a process with the console.
+  const headers = { 'content-type': 'text/html', 'cross-origin-opener-policy': 'same-origin' };
+  await opener.route(address, (route) => route.fulfill({ headers, body: '<link rel="icon" href="data:,">' }));
+  await opener.goto(address);
   return opener;
 }
 

@@ -3,10 +3,18 @@
  * spend waiting; each of the three with a summary of its own. With arguments,
  * vitest with these: `--project unit`, a file's name, … The desktop suite is then run for `--project desktop`.
  */
-import { rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { runDesktopSuite } from './desktop-suite.ts';
 import setup from './test-build.ts';
-import { DESKTOP_RESULTS, PURE_RESULTS, RESULTS, run, runInSpareTime, vitest } from './vitest-run.ts';
+import {
+  DESKTOP_RESULTS,
+  PURE_LOG,
+  PURE_RESULTS,
+  RESULTS,
+  run,
+  runInSpareTime,
+  vitest,
+} from './vitest-run.ts';
 
 const NOT_DESKTOP = '--project=!desktop';
 /** All of build/vitest.ts but the desktop suite and the pure one. Vitest cannot be told to leave out two. */
@@ -27,12 +35,12 @@ async function main(args: readonly string[]): Promise<number> {
   }
   // Once for all that need it.
   setup();
-  const pure = runInSpareTime(vitest(['--project=pure'], PURE_RESULTS));
+  const pure = runInSpareTime(vitest(['--project=pure'], PURE_RESULTS), PURE_LOG);
   const ordinary = await run(vitest(ORDINARY, RESULTS));
   const ofDesktop = await runDesktopSuite([]);
-  const { code, said } = await pure;
-  process.stdout.write(said);
-  return code || ofDesktop || ordinary;
+  const ofPure = await pure;
+  process.stdout.write(await readFile(PURE_LOG));
+  return ofPure || ofDesktop || ordinary;
 }
 
 process.exitCode = await main(process.argv.slice(2));

@@ -1,12 +1,21 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { emptyPlace } from '../electron/testing/place.ts';
 import { runInSpareTime } from './vitest-run.ts';
 
-/** Runs a command that goes on until it is stopped, and then says that it would run another. */
+/** Runs a command that takes a while to stop, beside one that does not, and then says that it would run another. */
 const TWO_IN_A_ROW = `
-  import { run } from '${new URL('./vitest-run.ts', import.meta.url).href}';
-  await run([process.execPath, '-e', 'console.log("first"); setTimeout(() => {}, 60_000)']);
+  import { devNull } from 'node:os';
+  import { run, runInSpareTime } from '${new URL('./vitest-run.ts', import.meta.url).href}';
+  void runInSpareTime([process.execPath, '-e', 'setTimeout(() => {}, 60_000)'], devNull);
+  await run([process.execPath, '-e', \`
+    process.on('SIGINT', () => setTimeout(() => { console.log('cleared up'); process.exit(); }, 500));
+    console.log('first');
+    setTimeout(() => {}, 60_000);
+  \`]);
   console.log('second');
 `;
 
@@ -19,7 +28,7 @@ it.skipIf(process.platform === 'win32')('Ctrl-C ends all, not just the suite tha
   await once(child.stdout, 'data');
   child.kill('SIGINT');
   await once(child, 'close');
-  expect({ said, code: child.exitCode }).toEqual({ said: 'first\n', code: 130 });
+  expect({ said, code: child.exitCode }).toEqual({ said: 'first\ncleared up\n', code: 130 });
 });
 
 it('what runs in spare time gives way to others, and its words and its failure are kept', async () => {
@@ -30,6 +39,7 @@ it('what runs in spare time gives way to others, and its words and its failure a
     console.error('error');
     process.exit(3);
   })`;
-  const { code, said } = await runInSpareTime([process.execPath, '-e', onceLowered]);
-  expect({ code, said: said.split(/\s+/).sort() }).toEqual({ code: 3, said: ['', 'error', 'out'] });
+  const log = join(await emptyPlace(), 'log');
+  expect(await runInSpareTime([process.execPath, '-e', onceLowered], log)).toBe(3);
+  expect(await readFile(log, 'utf8')).toBe('out\nerror\n');
 }, 30_000);

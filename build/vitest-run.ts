@@ -1,7 +1,7 @@
 /** Runs vitest as a process of its own. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -14,6 +14,8 @@ const VITEST = join(dirname(createRequire(import.meta.url).resolve('vitest/packa
 export const RESULTS = join(ROOT, 'dist', 'test-results.json');
 export const PURE_RESULTS = join(ROOT, 'dist', 'pure-results.json');
 export const DESKTOP_RESULTS = join(ROOT, 'dist', 'desktop-results.json');
+/** What the pure suite has said so far, while it runs beside the others. */
+export const PURE_LOG = join(ROOT, 'dist', 'pure.log');
 
 const HAS_GROUPS = process.platform !== 'win32';
 /** A tenth of what others get. With less, vitest may give up on a worker that takes a minute to start. */
@@ -35,22 +37,16 @@ export function run(command: readonly string[], env: NodeJS.ProcessEnv = process
 }
 
 /**
- * Like `run`, with what others leave of the processors, and without a word between theirs.
- * @returns its exit code, and all that it wrote to either stream
+ * Like `run`, with what others leave of the processors.
+ * @param log the file that gets all it writes, as it does
  */
-export async function runInSpareTime(
-  command: readonly string[],
-): Promise<Readonly<{ code: number; said: string }>> {
+export function runInSpareTime(command: readonly string[], log: string): Promise<number> {
   const [file = '', ...args] = command;
-  const child = spawn(file, args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'], detached: HAS_GROUPS });
+  const out = openSync(log, 'w');
+  const child = spawn(file, args, { cwd: ROOT, stdio: ['ignore', out, out], detached: HAS_GROUPS });
+  closeSync(out);
   if (child.pid !== undefined) giveWay(child.pid);
-  let said = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => (said += text));
-  const closed = new Promise((resolve) => child.once('close', resolve));
-  const code = await ended(child);
-  await closed;
-  return { code, said };
+  return ended(child);
 }
 
 function giveWay(pid: number): void {
@@ -62,6 +58,9 @@ function giveWay(pid: number): void {
     // Another system, or it is lower already.
   }
 }
+
+/** The exit codes to come of those that run. */
+const underWay = new Set<Promise<number>>();
 
 async function ended(child: ChildProcess): Promise<number> {
   const end = (signal: NodeJS.Signals) => {
@@ -78,20 +77,27 @@ async function ended(child: ChildProcess): Promise<number> {
     received.push(signal);
     end(signal);
   };
-  const endAll = () => end('SIGKILL');
   for (const signal of signals) process.on(signal, passOn);
-  // Of two that run side by side, the first to stop ends this process.
+  const exited = new Promise<number>((resolve, reject) => {
+    child.once('error', reject);
+    child.once('exit', (code) => resolve(code ?? 1));
+  });
+  underWay.add(exited);
+  const endAll = () => end('SIGKILL');
+  // Where this process fails meanwhile.
   process.on('exit', endAll);
   try {
-    return await new Promise<number>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('exit', (code) => resolve(code ?? 1));
-    });
+    return await exited;
   } finally {
+    underWay.delete(exited);
     for (const signal of signals) process.off(signal, passOn);
     process.off('exit', endAll);
     endAll();
-    // As a shell tells it. To raise it again would not do: tsx has handlers of its own.
-    if (received[0] !== undefined) process.exit(128 + constants.signals[received[0]]);
+    if (received[0] !== undefined) {
+      // The others have been signalled too, and are clearing up.
+      await Promise.allSettled(underWay);
+      // As a shell tells it. To raise it again would not do: tsx has handlers of its own.
+      process.exit(128 + constants.signals[received[0]]);
+    }
   }
 }

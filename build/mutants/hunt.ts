@@ -9,8 +9,8 @@ import type { Heard, Hunt, Mutant } from './types.ts';
 const SOURCES = fileURLToPath(new URL('../../electron/', import.meta.url));
 const HUNTER = fileURLToPath(new URL('hunter.ts', import.meta.url));
 /**
- * A seed takes 30 ms, of the shop some seconds; what takes this long never ends. In the processor's time, of which a busy
- * machine may spare none for a minute.
+ * A seed takes 30 ms, of the shop some seconds; what takes this long never ends. Both by the clock and in this process's share
+ * of the processors: a busy machine may spare it none for a minute, and other hunters may be at work in it.
  */
 const ENDLESS_MS = 60_000;
 const LOOK_MS = 1_000;
@@ -61,20 +61,27 @@ function planting(mutant: Mutant): Plugin {
   };
 }
 
+function stopwatch(): () => number {
+  const [at, used] = [performance.now(), process.cpuUsage()];
+  return () => Math.min(performance.now() - at, process.cpuUsage(used).user / 1_000);
+}
+
 function watch(worker: Worker, { from }: Hunt): Promise<Fate> {
   let trying = from;
-  let began = process.cpuUsage();
+  let spentMs = stopwatch();
   let timer: NodeJS.Timeout | undefined;
   return new Promise<Fate>((resolve, reject) => {
     const caught = (seed: number, by: string): Fate => ({ kind: 'caught', seeds: seed - from + 1, by });
     timer = setInterval(() => {
-      if (process.cpuUsage(began).user / 1_000 > ENDLESS_MS) resolve(caught(trying, 'it never ends'));
+      if (spentMs() > ENDLESS_MS) resolve(caught(trying, 'it never ends'));
     }, LOOK_MS);
     worker.on('error', reject);
+    // It waits for what nothing is left to bring about. One that has told its fate is heard before.
+    worker.on('exit', () => resolve(caught(trying, 'it never ends')));
     worker.on('message', (heard: Heard) => {
       if (heard.kind === 'escaped') resolve(heard);
       else if (heard.kind === 'caught') resolve(caught(heard.seed, heard.by));
-      else [trying, began] = [heard.seed, process.cpuUsage()];
+      else [trying, spentMs] = [heard.seed, stopwatch()];
     });
   }).finally(() => {
     clearInterval(timer);

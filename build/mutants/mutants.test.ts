@@ -25,6 +25,14 @@ describe('what is wrong in one place', () => {
     });
   });
 
+  it('is found where it has a seed wait for ever', async () => {
+    const find = 'return await run.run();';
+    const mutant = { name: 'waits', rule: '', level: 'shop', file: 'testing/simulation/run.ts' } as const;
+    const asked = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
+    const replace = `await new Promise(() => undefined); ${find}`;
+    expect(await hunt({ ...mutant, find, replace }, directory, asked)).toMatchObject({ by: 'it never ends' });
+  });
+
   it('fits the source exactly once, or says so', async () => {
     const [mutant] = MUTANTS;
     if (mutant === undefined) throw new Error('There are none.');
