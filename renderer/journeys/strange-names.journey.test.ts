@@ -81,20 +81,11 @@ function records(name: Naming): readonly CommandInput[] {
 }
 
 type Keep = Readonly<Record<string, string>>;
-/** Where each is, and what this window is to have kept for it. */
-const SCREENS: readonly (readonly [address: string, keep?: Keep])[] = [
-  ...([
-    ['#/printers'],
-    ['#/wall'],
-    ['#/filament'],
-    ['#/jobs'],
-    ['#/activity'],
-    ['#/shop'],
-    ['#/settings'],
-  ] as const),
-  ['#/filament', { 'printraft.filament.view': 'spools' }],
-  ['#/jobs', { 'printraft.jobs': 'board' }],
-];
+/** Where each is, after the printers. */
+const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings'];
+/** The other views of two of them, and what a window has kept that shows these. */
+const VIEWS = ['#/filament', '#/jobs'] as const;
+const OF_VIEWS: Keep = { 'printraft.filament.view': 'spools', 'printraft.jobs': 'board' };
 
 /** Goes there as whoever opens this window anew, with nothing kept but its language and this. */
 async function visit(page: Page, address: string, keep: Keep): Promise<void> {
@@ -108,6 +99,19 @@ async function visit(page: Page, address: string, keep: Keep): Promise<void> {
     [address, keep] as const,
   );
   await page.reload();
+  await unfold(page);
+}
+
+/** Goes on to another screen as by a link. */
+async function goOn(page: Page, address: string): Promise<void> {
+  const before = await page.getByRole('heading', { level: 1 }).elementHandle();
+  await page.evaluate((hash) => (location.hash = hash), address);
+  await before.waitForElementState('hidden');
+  await unfold(page);
+}
+
+/** Waits for what the screen shows, and opens all that is folded. */
+async function unfold(page: Page): Promise<void> {
   await page.locator('main :is(article, tr, li, section, dl)').first().waitFor();
   await page.evaluate(() => document.querySelectorAll('details').forEach((each) => (each.open = true)));
 }
@@ -140,15 +144,17 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
   ] as const)('stand where they belong on every screen: %s', async (_how, width, language) => {
     await open(width, language);
     const found: Record<string, readonly string[]> = {};
-    for (const [address, keep = {}] of [
-      ...SCREENS,
-      [`#/printers/${encodeURIComponent(name('P1', 64))}`] as const,
-    ]) {
-      await visit(page, address, {
-        'printraft.operators': operators,
-        ...keep,
-      });
-      found[`${address} ${Object.values(keep).join()}`] = await flaws(page);
+    const printer = `#/printers/${encodeURIComponent(name('P1', 64))}`;
+    for (const [how, keep, first, ...others] of [
+      ['as at first', {}, '#/printers', ...SCREENS, printer],
+      ['in its other view', OF_VIEWS, ...VIEWS],
+    ] as const) {
+      await visit(page, first, { 'printraft.operators': operators, ...keep });
+      found[`${first} ${how}`] = await flaws(page);
+      for (const address of others) {
+        await goOn(page, address);
+        found[`${address} ${how}`] = await flaws(page);
+      }
     }
     expect(Object.entries(found).filter(([, wrong]) => wrong.length > 0)).toEqual([]);
     // What looks like markup is text.

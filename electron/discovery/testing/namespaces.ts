@@ -146,7 +146,11 @@ export class Host {
   /** Starts a program there. */
   run(file: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): RunningProcess {
     const inside = ['netns', 'exec', this.namespace, file, ...args];
-    const child = new RunningProcess('ip', inside, { stdin: true, env });
+    // Node would read all public authorities before it runs anything, and nobody here could show one's certificate.
+    const child = new RunningProcess('ip', inside, {
+      stdin: true,
+      env: { NODE_EXTRA_CA_CERTS: undefined, ...env },
+    });
     this.#processes.push(child);
     return child;
   }
