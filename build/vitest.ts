@@ -1,10 +1,15 @@
 /**
- * Six suites. unit: everything beside its code. pure: of those, the ones that only compute, and so can wait for a
- * processor. system: real processes, disks and sockets. browser: what is a
- * browser's alone, and what is looked at on every screen. Journeys are walked twice: keyboard, in a real browser
- * without a pointer, every control reached by Tab and arrows, with its focus in sight (renderer/testing/by-keys/); and
- * desktop, in the real app with a pointer, beside whatever else it does; build/desktop-suite.ts makes the surroundings.
- * All but the first two share one build and run one file at a time. build/test.ts says which runs when.
+ * Six suites.
+ * - unit: everything beside its code; pure: of those, the ones that only compute, and so can wait for a processor.
+ * - system: real processes, disks and sockets.
+ * - browser: what is a browser's alone, and what is looked at on every screen.
+ * - keyboard: the journeys in a real browser without a pointer, every control reached by Tab and arrows, with its focus in
+ *   sight (renderer/testing/by-keys/).
+ * - desktop: the journeys in the real app with a pointer, beside whatever else it does; build/desktop-suite.ts makes the
+ *   surroundings.
+ *
+ * All but unit and pure share one build and run one file at a time. Those in a browser come first: they leave the most of
+ * the processors to what build/test.ts runs beside them, so that little of it is left when the system suite takes its times.
  */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -53,7 +58,7 @@ export default defineConfig({
           // Some are long; a machine with much else to do takes several times as long.
           testTimeout: 300_000,
           hookTimeout: 60_000,
-          sequence: { groupOrder: 0 },
+          sequence: { groupOrder: 2 },
         },
       },
       {
@@ -65,7 +70,7 @@ export default defineConfig({
           maxWorkers: availableParallelism(),
           testTimeout: PURE_MS,
           hookTimeout: PURE_MS,
-          sequence: { groupOrder: 0 },
+          sequence: { groupOrder: 2 },
         },
       },
       {
@@ -79,7 +84,7 @@ export default defineConfig({
           expect: patient,
           testTimeout: 240_000,
           hookTimeout: 120_000,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 3 },
         },
       },
       {
@@ -92,7 +97,7 @@ export default defineConfig({
           ...driving,
           testTimeout: 120_000,
           hookTimeout: 120_000,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 0 },
         },
       },
       {
@@ -108,7 +113,7 @@ export default defineConfig({
           ...driving,
           testTimeout: 120_000,
           hookTimeout: 120_000,
-          sequence: { groupOrder: 3 },
+          sequence: { groupOrder: 1 },
         },
       },
       {
