@@ -125,7 +125,7 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     await until('it is out', async () => (await first.membership())?.members.length === 1);
     expect(await add(first, 'behind-its-back')).toBe(true);
     second.signal('SIGCONT');
-    await until('it is told', async () => (await second.membership())?.lobby?.former !== null);
+    await until('it is told', async () => (await second.membership())?.lobby?.former);
     const kept = await textIn(second.data);
     expect(kept).toContain('before');
     expect(kept).not.toContain('behind-its-back');
@@ -154,8 +154,8 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     async (ms) => {
       const lan = network();
       const first = await founded(lan);
-      const host = stranger(lan, 2);
       const place = await emptyPlace();
+      const host = stranger(lan, 2);
       const clock = join(place, 'clock');
       await writeFile(clock, `${ms}`);
       const setting = { node: ['--require', CLOCK_OFF], env: { PRINTRAFT_CLOCK_FILE: clock } };

@@ -14,10 +14,12 @@ export function network(): Switch {
 
 /** A computer that has never run PrintRaft. */
 export async function computer(lan: Switch, number: number): Promise<LanWorkstation> {
+  // First, so that it goes last: a workstation that still runs would write there while it is removed.
+  const data = join(await emptyPlace(), 'data');
   const host = new Host();
   onTestFinished(() => host.remove());
   host.plug(lan, `10.77.0.${number}/24`);
-  return new LanWorkstation(host, join(await emptyPlace(), 'data'));
+  return new LanWorkstation(host, data);
 }
 
 export const computers = (lan: Switch, numbers: readonly number[]): Promise<LanWorkstation[]> =>

@@ -14,17 +14,14 @@ const ENTRY = join(DIST, 'node', 'headless.js');
 /** How REST says no (RFC 9457). */
 const Problem = z.object({ code: z.string().default('badRequest'), detail: z.string() });
 const PATH = '/api/v2/membership';
-/** Prints what a request is answered with. Not by fetch, which takes longer to load than all the rest takes to run. */
+/** Prints what a request is answered with. */
 const ASK = `
 const [url, method, body, key] = process.argv.slice(1);
 const headers = {
   ...(body === undefined ? {} : { 'content-type': 'application/json' }),
   ...(key === undefined ? {} : { 'idempotency-key': key }),
 };
-const fail = () => process.exit(2);
-http.request(url, { method, headers, agent: false }, (answer) => answer.on('error', fail).pipe(process.stdout))
-  .on('error', fail)
-  .end(body);
+fetch(url, { method, headers, body }).then((answer) => answer.text()).then(console.log, () => process.exit(2));
 `;
 
 /** Prints how the workstation is, as a console is told. */
