@@ -42,6 +42,10 @@ const head = (page: Page, name: string) => list(page).getByRole('columnheader', 
 /** The ids of the rows, from the top. */
 const idsIn = (page: Page) => list(page).locator('tbody th').allInnerTexts();
 
+/** The list follows its heads a moment later, and they say so together with it. */
+const sortedBy = (page: Page, name: string, way: 'ascending' | 'descending') =>
+  expect.poll(() => head(page, name).getAttribute('aria-sort')).toBe(way);
+
 async function openList(number: number): Promise<Page> {
   const page = await journey().consoles.open(number);
   await goTo(page, 'Filament');
@@ -68,13 +72,23 @@ describe('the list of all spools', () => {
     const id = head(page, 'ID').getByRole('button');
     await id.focus();
     await page.keyboard.press('Enter');
-    await expect.poll(() => idsIn(page)).toEqual(['S-1', 'S-2', 'S-3', 'S-4', 'S-10']);
-    expect(await head(page, 'ID').getAttribute('aria-sort')).toBe('ascending');
+    await sortedBy(page, 'ID', 'ascending');
+    expect(await idsIn(page)).toEqual(['S-1', 'S-2', 'S-3', 'S-4', 'S-10']);
     await page.keyboard.press('Enter');
-    await expect.poll(() => idsIn(page)).toEqual(['S-10', 'S-4', 'S-3', 'S-2', 'S-1']);
-    expect(await head(page, 'ID').getAttribute('aria-sort')).toBe('descending');
+    await sortedBy(page, 'ID', 'descending');
+    expect(await idsIn(page)).toEqual(['S-10', 'S-4', 'S-3', 'S-2', 'S-1']);
     await head(page, 'Remaining').getByRole('button').click();
     await expect.poll(() => idsIn(page)).toEqual(['S-4', 'S-2', 'S-3', 'S-10', 'S-1']);
+  });
+
+  it('is sorted the other way by a second click that comes before the list has followed the first', async () => {
+    await head(page, 'ID')
+      .getByRole('button')
+      .evaluate((sort: HTMLElement) => {
+        sort.click();
+        sort.click();
+      });
+    await sortedBy(page, 'ID', 'descending');
   });
 
   it('is cut down by a search and by filters, and says how to get back where nothing is left', async () => {
@@ -102,9 +116,7 @@ describe('many spools at once', () => {
     const there = await openList(2);
     await inTheBeginning(page);
     await head(page, 'ID').getByRole('button').click();
-    if ((await head(page, 'ID').getAttribute('aria-sort')) === 'descending')
-      await head(page, 'ID').getByRole('button').click();
-    await expect.poll(() => idsIn(page)).toEqual(['S-1', 'S-2', 'S-3', 'S-4', 'S-10']);
+    await sortedBy(page, 'ID', 'ascending');
     await boxOf(page, 'S-1').focus();
     await page.keyboard.press('Space');
     await page.keyboard.press('Shift+ArrowDown');

@@ -2,7 +2,8 @@
 import { create } from 'zustand';
 import { NOTHING } from '../view/selection.ts';
 import type { Selection } from '../view/selection.ts';
-import type { SpoolFilter, SpoolOrder } from '../view/spool-list.ts';
+import { orderAfter } from '../view/spool-list.ts';
+import type { Column, SpoolFilter, SpoolOrder } from '../view/spool-list.ts';
 
 export const VIEWS = ['products', 'spools'] as const;
 export type View = (typeof VIEWS)[number];
@@ -46,6 +47,11 @@ export function setListFilter(changed: Partial<ListFilter>): void {
 
 export function setOrder(order: SpoolOrder): void {
   useSpoolList.setState({ order });
+}
+
+/** Goes by the order that was chosen last, which the list may not show yet. */
+export function sortBy(column: Column): void {
+  useSpoolList.setState(({ order }) => ({ order: orderAfter(order, column) }));
 }
 
 /** Changes what is selected by one of the functions of `view/selection.ts`. */

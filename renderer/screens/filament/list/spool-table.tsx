@@ -3,9 +3,9 @@ import { useCallback, useEffect, useRef } from 'react';
 import { useGrowing } from '../../../parts/growing.tsx';
 import { useWords } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
-import { select, setOrder, useSpoolList } from '../../../store/spool-list.ts';
+import { select, sortBy, useSpoolList } from '../../../store/spool-list.ts';
 import { rangeTo, toggled, withAll, withoutAll } from '../../../view/selection.ts';
-import { COLUMNS, orderAfter, unusedColumns } from '../../../view/spool-list.ts';
+import { COLUMNS, unusedColumns } from '../../../view/spool-list.ts';
 import type { Column, SpoolEntry, SpoolOrder } from '../../../view/spool-list.ts';
 import { ListRow } from './list-row.tsx';
 import type { Choose } from './list-row.tsx';
@@ -130,7 +130,7 @@ function Head({ column, order }: Readonly<{ column: Column; order: SpoolOrder }>
       className={`list-${column}`}
       aria-sort={sorted ? (order.descending ? 'descending' : 'ascending') : 'none'}
     >
-      <button type="button" className="sort" onClick={() => setOrder(orderAfter(order, column))}>
+      <button type="button" className="sort" onClick={() => sortBy(column)}>
         {t(`filament.list.columns.${column}`)}
         <Arrow aria-hidden size={13} />
       </button>
