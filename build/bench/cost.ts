@@ -1,8 +1,9 @@
 /** What a shop takes of its computers: memory, and processor time a write. */
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
+import { type Cluster, shopCluster } from './cluster.ts';
 import { ratioOf, type Turns } from './in-turns.ts';
-import { metricsOf } from './metrics-of.ts';
+import { metricsOf, valuesOf } from './metrics-of.ts';
 import type { Figure } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf } from './spread.ts';
@@ -11,16 +12,18 @@ import { figureOf } from './spread.ts';
 export const REST_MS = 40_000;
 /** From one snapshot to the next: fewer would hold one by chance. */
 export const STRETCH = 25_000;
-const LOAD = { operation: 'write', clients: 64, warmUpMs: 0, ms: 3_600_000 } as const;
+export const LOAD = { operation: 'write', clients: 64, warmUpMs: 0, ms: 3_600_000 } as const;
 
 const metricsOfAll = (shop: ShopProcesses) =>
   Promise.all(shop.numbers.map((number) => metricsOf(shop.url(number))));
 
+/** In MB, of each node: ours or etcd's, which tell it by the same metric. */
+export const residentOf = ({ numbers, url }: Cluster): Promise<readonly number[]> =>
+  Promise.all(numbers.map(async (n) => (await valuesOf(url(n)))('process_resident_memory_bytes') / 2 ** 20));
+
 /** Of all of its workstations. */
-export async function memory(shop: ShopProcesses, when: string, must?: string): Promise<Figure> {
-  const resident = (await metricsOfAll(shop)).map(({ residentBytes }) => residentBytes / 2 ** 20);
-  return figureOf(`memory ${when}: resident`, 'MB', resident, must);
-}
+export const memory = async (shop: ShopProcesses, when: string, must?: string): Promise<Figure> =>
+  figureOf(`memory ${when}: resident`, 'MB', await residentOf(shopCluster(shop)), must);
 
 /** Has 64 clients write so often. Rejects unless all of it was done. */
 export async function write(shop: ShopProcesses, clients: Clients, writes: number): Promise<void> {

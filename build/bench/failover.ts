@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { withShop } from '../measure/with-shop.ts';
 import { type Cluster, shopCluster } from './cluster.ts';
-import { Etcd } from './etcd/etcd.ts';
+import { withEtcd } from './etcd/etcd.ts';
 import { cutOff } from './cut-off.ts';
 import type { Asked, Figure, Part } from './part.ts';
 import { spread } from './spread.ts';
@@ -25,9 +25,8 @@ export const failover: Part = {
 };
 
 const struck = ({ rounds, againstEtcd }: Asked): Promise<readonly Figure[]> =>
-  withShop({}, async (shop) => {
-    const etcd = againstEtcd ? await Etcd.start() : null;
-    try {
+  withShop({}, (shop) =>
+    withEtcd(againstEtcd, async (etcd) => {
       const results: Figure[] = [];
       for (const { what, signal, must } of FATES) {
         const [ours, theirs]: [number[], number[]] = [[], []];
@@ -41,10 +40,8 @@ const struck = ({ rounds, againstEtcd }: Asked): Promise<readonly Figure[]> =>
         });
       }
       return results;
-    } finally {
-      await etcd?.stop();
-    }
-  });
+    }),
+  );
 
 /** @returns ms from the signal to the first acknowledgement, by another node, of a write that began after it */
 async function fail(cluster: Cluster, signal: NodeJS.Signals): Promise<number> {
@@ -62,7 +59,10 @@ async function fail(cluster: Cluster, signal: NodeJS.Signals): Promise<number> {
   );
   over.abort();
   if (signal === 'SIGSTOP') cluster.signal(leader, 'SIGCONT');
-  else await cluster.start(leader);
+  else {
+    await cluster.kill(leader);
+    await cluster.start(leader);
+  }
   return ms;
 }
 

@@ -1,6 +1,6 @@
 /** Writes and reads a second over a console's WebSocket, in rounds that alternate with etcd where that is asked for. */
 import type { Operation } from './client/operations.ts';
-import { Etcd } from './etcd/etcd.ts';
+import { withEtcd } from './etcd/etcd.ts';
 import { compared, type Loaded, loaded, sideOf } from './loaded.ts';
 import type { Part, Rates } from './part.ts';
 import { untilQuiet } from './quiet.ts';
@@ -35,9 +35,8 @@ const NAMES: Readonly<Record<Operation, string>> = {
 export const throughput: Part = {
   name: 'throughput',
   measure: ({ rounds, againstEtcd }) =>
-    withClients({}, async (shop, clients) => {
-      const etcd = againstEtcd ? await Etcd.start() : null;
-      try {
+    withClients({}, (shop, clients) =>
+      withEtcd(againstEtcd, async (etcd) => {
         const url = shop.url(await shop.untilLed());
         await clients.order({ kind: 'lay', url });
         await warmUp(clients, url);
@@ -56,10 +55,8 @@ export const throughput: Part = {
           }
         }
         return rows.map(({ load, ours, theirs }) => resultOf(load, ours, theirs));
-      } finally {
-        await etcd?.stop();
-      }
-    }),
+      }),
+    ),
 };
 
 function resultOf(

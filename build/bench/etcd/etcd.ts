@@ -24,7 +24,14 @@ const Told = z
   .object({ perSecond: z.number(), p50: z.number(), p99: z.number(), failed: z.number() })
   .transform(({ failed, ...rates }): Loaded => ({ ...rates, refused: 0, unanswered: failed }));
 
-export type Load = Readonly<{ operation: Operation; clients: number; warmUpMs: number; ms: number }>;
+/** `atMost`: it ends sooner once so many were asked. */
+export type Load = Readonly<{
+  operation: Operation;
+  clients: number;
+  warmUpMs: number;
+  ms: number;
+  atMost?: number;
+}>;
 
 const Status = z.array(
   z.object({
@@ -91,25 +98,29 @@ export class Etcd {
   }
 
   /** One load on its leader, by clients that share eight connections. */
-  async load({ operation, clients, warmUpMs, ms }: Load): Promise<Loaded> {
+  async load({ operation, clients, warmUpMs, ms, atMost = 0 }: Load): Promise<Loaded> {
     const at = await this.#leader();
     if (at === null) throw new Error('etcd has no leader.');
-    const args = ['-op', operation, '-c', `${clients}`, '-warm', `${warmUpMs}`, '-ms', `${ms}`, '-ep', at];
+    const flags = { op: operation, c: clients, warm: warmUpMs, ms, most: atMost, ep: at };
+    const args = Object.entries(flags).map(([name, value]) => `-${name}=${value}`);
     const { stdout } = await run(this.#load, args);
     return Told.parse(JSON.parse(stdout));
   }
 
   /** Its nodes, for whoever wants them to fail. */
   get cluster(): Cluster {
-    const put = (value: string) => JSON.stringify({ key: base64('failover'), value: base64(value) });
+    const url = (n: number) => `http://${this.#endpoint(n)}`;
+    const key = base64('failover');
+    const ask = async (n: number, what: 'put' | 'range', body: object, signal: AbortSignal | null = null) =>
+      (await fetch(`${url(n)}/v3/kv/${what}`, { method: 'POST', body: JSON.stringify(body), signal })).ok;
     return {
       numbers: NODES,
       leader: async () => this.#ports.indexOf(Number((await this.#untilLed()).split(':')[1])),
-      write: async (n, value, signal) => {
-        const url = `http://${this.#endpoint(n)}/v3/kv/put`;
-        return (await fetch(url, { method: 'POST', body: put(value), signal })).ok;
-      },
+      url,
+      read: (n) => ask(n, 'range', { key }),
+      write: (n, value, signal) => ask(n, 'put', { key, value: base64(value) }, signal),
       signal: (n, signal) => this.#nodes[n]?.signal(signal),
+      kill: async (n) => this.#nodes[n]?.kill(),
       start: (n) => {
         this.#nodes[n] = this.#spawn(n);
         return Promise.resolve();
@@ -124,12 +135,24 @@ export class Etcd {
 
   /** Where the node answers that leads. */
   async #leader(): Promise<string | null> {
-    const endpoints = NODES.map((n) => this.#endpoint(n)).join(',');
+    // One that does not answer would fail the question as a whole.
+    const running = NODES.filter((n) => this.#nodes[n]?.isRunning);
+    const endpoints = running.map((n) => this.#endpoint(n)).join(',');
     const args = ['--endpoints', endpoints, 'endpoint', 'status', '-w', 'json'];
     const { stdout } = await run('etcdctl', args, { env: { ...process.env, ETCDCTL_API: '3' } });
     const leading = Status.parse(JSON.parse(stdout)).find(
       ({ Status: { header, leader } }) => leader !== 0 && header.member_id === leader,
     );
     return leading?.Endpoint ?? null;
+  }
+}
+
+/** etcd for the time of `use`, where it is wanted; null otherwise. */
+export async function withEtcd<T>(isWanted: boolean, use: (etcd: Etcd | null) => Promise<T>): Promise<T> {
+  const etcd = isWanted ? await Etcd.start() : null;
+  try {
+    return await use(etcd);
+  } finally {
+    await etcd?.stop();
   }
 }

@@ -24,6 +24,7 @@ func main() {
 	clients := flag.Int("c", 1, "clients")
 	warm := flag.Int("warm", 500, "ms before anything counts")
 	length := flag.Int("ms", 3000, "ms that count")
+	most := flag.Int64("most", 0, "it ends once so many were asked; 0: only the time counts")
 	endpoint := flag.String("ep", "127.0.0.1:2379", "the node")
 	flag.Parse()
 
@@ -63,7 +64,11 @@ func main() {
 		go func(c int) {
 			defer all.Done()
 			for now := time.Now(); now.Before(end); {
-				err := do(shared[c%connections], atomic.AddInt64(&next, 1))
+				n := atomic.AddInt64(&next, 1)
+				if *most > 0 && n > *most {
+					return
+				}
+				err := do(shared[c%connections], n)
 				answered := time.Now()
 				if err != nil {
 					atomic.AddInt64(&failed, 1)
