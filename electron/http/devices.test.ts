@@ -15,7 +15,12 @@ beforeEach(async () => {
 const NOON = Date.parse('2026-11-26T12:00:00Z');
 const DAY = 24 * 60 * 60 * 1000;
 const logged: string[] = [];
-const open = (now = () => NOON) => openDevices(directory, (sentence) => logged.push(sentence), now);
+async function open(now = () => NOON) {
+  const devices = await openDevices(directory, (sentence) => logged.push(sentence), now);
+  // `find` writes behind its caller's back, which has to end before the folder goes.
+  onTestFinished(devices.settled);
+  return devices;
+}
 const rightsOf = async (path: string) => (await stat(path)).mode & 0o777;
 
 describe('a device', () => {

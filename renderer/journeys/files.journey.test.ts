@@ -135,12 +135,26 @@ describe('another program’s file', () => {
   });
 });
 
+/** The names of those that the page has put into its database (`store/kept-file.ts`), which it does beside all else. */
+const filesKept = (page: Page) =>
+  page.evaluate(async () => {
+    // To open it would make it, without its store.
+    if (!(await indexedDB.databases()).some(({ name }) => name === 'printraft')) return [];
+    const opening = indexedDB.open('printraft');
+    await new Promise((resolve) => (opening.onsuccess = resolve));
+    const reading = opening.result.transaction('files').objectStore('files').getAll() as IDBRequest<File[]>;
+    await new Promise((resolve) => (reading.onsuccess = resolve));
+    opening.result.close();
+    return reading.result.map(({ name }) => name);
+  });
+
 it('a file that was chosen is still there after a crash and in the next window, until its dialog is closed', async () => {
   const { consoles } = journey();
   const page = await consoles.open(3);
   const dialog = await openImport(page);
   await give(dialog, 'left.csv', 'Maker,Model\nVoron,Trident\n');
   await says(dialog, /1 printer will be added\./);
+  await expect.poll(() => filesKept(page)).toContain('left.csv');
   const crashed = await consoles.crash(3, page);
   await says(dialogOf(crashed, 'Import'), /left\.csv/, /1 printer will be added\./);
   const next = await closeAndOpen(journey(), 3, crashed);

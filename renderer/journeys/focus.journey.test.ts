@@ -37,6 +37,8 @@ describe('the focus', () => {
     await enter(button(row, 'Start'));
     await says(row, 'Running');
     await hasFocus(row);
+    // On a busy machine the queue is worked out a moment later.
+    await gone(button(row, 'Start'));
     // The next key goes on there.
     await page.keyboard.press('Tab');
     await hasFocus(button(row, 'Finish'));

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { countEffort } from '../testing/effort.ts';
 import { attemptOf, invitationField, invite, isMember, joinWith, requestAt } from '../testing/joining.ts';
 import { type Opened, startNewcomers } from '../testing/newcomers.ts';
-import { button, dialogOf, gone, goTo, says, toastOf } from '../testing/pages.ts';
+import { button, dialogOf, gone, goTo, says, submit, toastOf } from '../testing/pages.ts';
 
 const { newcomer, member } = startNewcomers();
 
@@ -58,7 +58,7 @@ describe('a workstation without a shop', () => {
     const first = await invite(office, 'For Ben');
     const second = await invite(office, 'For Ann');
     await button(office, 'Withdraw For Ben').click();
-    await button(dialogOf(office, 'Withdraw For Ben?'), 'Withdraw').click();
+    await submit(dialogOf(office, 'Withdraw For Ben?'), 'Withdraw');
     await gone(button(office, 'Withdraw For Ben'));
 
     await joinWith(fresh, first);
@@ -94,6 +94,7 @@ describe('what was done about who belongs', () => {
     await gone(workstation(office, 'CNC-PC').getByText('Always on'));
 
     await invite(office, 'For Ann');
+    await button(office, 'Withdraw For Ann').waitFor();
     await office.keyboard.press('Control+z');
     await gone(button(office, 'Withdraw For Ann'));
 
