@@ -1,6 +1,7 @@
 /** Real workstations in the test's own process, where each step of one that catches up can be looked at. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { readBelonging } from './found.ts';
+import * as found from './found.ts';
 import type { Intent } from './intent.ts';
 import { encodeFrame } from './links/frames.ts';
 import { Stranger } from './links/testing/stranger.ts';
@@ -21,6 +22,8 @@ const CHANGES = 1_000;
 /** So many that a workstation leads before it has applied them; a snapshot of them is taken only at rest. */
 const MANY_CHANGES = 20_000;
 const AT_ONCE = 100;
+/** Longer than it takes to stop. */
+const SLOW_DISK_MS = 2_000;
 
 async function freeAddress(): Promise<Address> {
   const [port = 0] = await freePorts(1);
@@ -78,6 +81,23 @@ it('a newcomer knows who belongs now all through the shop’s past, and follows 
   await expect.poll(() => namesAt(fresh)).toEqual(['Front desk', 'CNC-PC']);
 });
 
+it('a newcomer that is stopped while it notes that it has records is through with that first', async () => {
+  const { invitation } = await shopWithHistory(0);
+  const directory = await emptyPlace();
+  const fresh = await start({ kind: 'goOn' }, directory);
+  const write = found.writeBelonging;
+  const slow = vi.spyOn(found, 'writeBelonging').mockImplementation(async (where, belonging) => {
+    if (belonging.started) await pause(SLOW_DISK_MS);
+    return write(where, belonging);
+  });
+  onTestFinished(() => slow.mockRestore());
+
+  await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await until('it notes that', () => slow.mock.calls.some(([, { started }]) => started));
+  await fresh.stop();
+  expect(await found.readBelonging(directory)).toMatchObject({ started: true });
+});
+
 it('one that leads while it goes through the shop’s past puts nobody out who joined later', async () => {
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
   const fresh = await start({ kind: 'goOn' }, await emptyPlace());
@@ -110,7 +130,7 @@ async function holderOf(directory: string, to: string) {
   const [own, [authority], belonging] = await Promise.all([
     store.readNode(),
     store.readAuthorities(),
-    readBelonging(directory),
+    found.readBelonging(directory),
   ]);
   if (own === null || authority === undefined || belonging === null) throw new Error('it is no member');
   const { clusterId, epoch } = belonging.founding;

@@ -39,6 +39,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
   assertNobodyElses(owner, belonging, directory);
   const storage = await openStorage(recordsOf(directory));
   let workstation: RunningWorkstation;
+  let noting = Promise.resolve();
   try {
     for (const { message } of storage.opened.findings) log(message);
     assertNotLost(storage, belonging, directory);
@@ -55,14 +56,14 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     const authorities = await store.readAuthorities();
     const removals = await Removals.open(store, (cause) => log(messageOf(cause)));
     const member = { ...options, ...belonging, identity, authorities, removals, store, storage, findings };
-    workstation = await startWorkstation(member);
+    workstation = await startWorkstation({ ...member, written: () => noting });
   } catch (cause) {
     await storage.close();
     throw cause;
   }
   // From here on the workstation closes the storage.
   try {
-    await noteStarted(directory, belonging, workstation, fatal);
+    await noteStarted(directory, belonging, workstation, (note) => (noting = note.catch(fatal)));
   } catch (cause) {
     await workstation.stop();
     throw cause;
@@ -77,12 +78,15 @@ function assertNotLost({ opened }: Storage, { started }: Belonging, directory: s
   throw new BelongingError(trouble('recordsGone', { directory }));
 }
 
-/** Once its log holds anything it has records to lose, which whoever joined has only later. */
+/**
+ * Once its log holds anything it has records to lose, which whoever joined has only later.
+ * @param later is handed the write when that begins then
+ */
 async function noteStarted(
   directory: string,
   belonging: Belonging,
   workstation: RunningWorkstation,
-  fatal: (cause: unknown) => void,
+  later: (note: Promise<void>) => unknown,
 ): Promise<void> {
   if (belonging.started) return;
   const note = () => inDirectory(directory, () => writeBelonging(directory, { ...belonging, started: true }));
@@ -90,7 +94,7 @@ async function noteStarted(
   const stop = workstation.watchHealth(() => {
     if (workstation.appliedIndex === 0) return;
     stop();
-    note().catch(fatal);
+    later(note());
   });
 }
 

@@ -209,9 +209,11 @@ export class Stewardship {
     }
   }
 
-  stop(): void {
+  /** Resolves when it writes nothing any more. */
+  stop(): Promise<void> {
     this.desk.stop();
     this.#whereabouts.stop();
+    return this.#succession.stop();
   }
 
   /**

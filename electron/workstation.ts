@@ -46,6 +46,8 @@ export type WorkstationOptions = Readonly<{
   /** Those that it knows of, also where its log has yet to tell of them. */
   removals: Removals;
   storage: Storage;
+  /** Resolves when what others write of this member is on the disk: a stop waits for that. */
+  written: () => Promise<void>;
   /** Null: it keeps to its own computer. */
   discovery: Discovery | null;
   /** Where this workstation's own console and REST answer, told to the others. */
@@ -258,9 +260,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       if (timer !== null) clearTimeout(timer);
       healthListeners.clear();
       await stewardship.retire(RETIRE_MS);
-      stewardship.stop();
-      await replica.stop();
-      await removals.written();
+      await Promise.all([stewardship.stop(), replica.stop()]);
+      await Promise.all([removals.written(), options.written()]);
     },
   };
 }

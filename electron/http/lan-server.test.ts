@@ -4,11 +4,13 @@ import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import { callLan, serveLan } from '../testing/lan.ts';
+import { emptyPlace } from '../testing/place.ts';
 import { watchPublicAuthorities } from '../testing/public-authorities.ts';
 import { until } from '../testing/until.ts';
 import type { LanOptions } from './lan-server.ts';
@@ -215,6 +217,20 @@ describe('the server', () => {
     expect(fingerprintAt(socket)).toBe(lan.door().fingerprint);
     expect(lan.door().fingerprint).not.toBe(before.fingerprint);
     expect(socket.getPeerX509Certificate()?.checkIP('10.0.0.7')).toBe('10.0.0.7');
+  });
+
+  it('ends only when the certificate that is being made is there', async () => {
+    const own = ownCertificate(await emptyPlace());
+    let underWay = 0;
+    const certificate: typeof own = async (names) => {
+      underWay += 1;
+      await pause(200);
+      return own(names).finally(() => (underWay -= 1));
+    };
+    const { lan } = await serve({ certificate, renewMs: 10 });
+    await until('it is renewed', () => underWay > 0);
+    await lan.close();
+    expect(underWay).toBe(0);
   });
 
   it('says in one sentence that the port is taken', async () => {

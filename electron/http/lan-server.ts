@@ -99,14 +99,12 @@ export async function startLan(options: LanOptions): Promise<Lan> {
     certificate = next;
     (app.server as unknown as TlsServer).setSecureContext({ ...next, ...TLS });
   };
-  let isRenewing = false;
+  let renewing: Promise<void> | null = null;
   const timer = setInterval(() => {
     // Two at once could each make one, and the older might win.
-    if (isRenewing) return;
-    isRenewing = true;
-    renew()
+    renewing ??= renew()
       .catch((cause: unknown) => log('The certificate for HTTPS could not be renewed.', cause))
-      .finally(() => (isRenewing = false));
+      .finally(() => (renewing = null));
   }, options.renewMs ?? RENEW_MS);
   timer.unref();
 
@@ -118,7 +116,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
     const closing = closeApp();
     // Nobody is asked to finish: what comes from elsewhere may hold a connection for as long as it likes.
     cut();
-    await closing;
+    await Promise.all([closing, renewing]);
   };
   try {
     await listenOn(app, options.host, options.port);

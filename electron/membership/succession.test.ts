@@ -20,6 +20,8 @@ class Shop {
   readonly behind = new Map<string, Roster>();
   /** What was submitted while nothing is committed; null: all is, at once. */
   uncommitted: RosterCommand[] | null = null;
+  /** Resolves when a key is written. */
+  disk = Promise.resolve();
   #created = 0;
 
   constructor(...ids: string[]) {
@@ -58,7 +60,7 @@ class Shop {
       keep: (generation, key) => {
         this.happened.push(`${id} keeps ${generation}`);
         keys.set(generation, key);
-        return Promise.resolve();
+        return this.disk;
       },
       belongs: (key, certificate) => key === certificate,
       create: ({ authorities }) => {
@@ -107,6 +109,25 @@ describe('a removal', () => {
     expect(shop.roster.authorities).toHaveLength(2);
     await shop.tick('a', 'b');
     expect(shop.roster.authorities).toHaveLength(2);
+  });
+
+  it('brings none from a leader that is stopped before the key is made', async () => {
+    const shop = new Shop('a', 'b', 'c');
+    shop.remove('c');
+    await Promise.all([shop.tick('a'), shop.nodes.get('a')!.succession.stop()]);
+    expect(shop.happened).toEqual([]);
+  });
+
+  it('holds up the stop of a leader until the key that it is writing is on its disk', async () => {
+    const shop = new Shop('a', 'b', 'c');
+    let write = () => {};
+    shop.disk = new Promise((resolve) => (write = resolve));
+    shop.remove('c');
+    await shop.tick('a');
+    const stopping = shop.nodes.get('a')!.succession.stop();
+    expect(await Promise.race([stopping, shop.tick().then(() => 'waits')])).toBe('waits');
+    write();
+    await stopping;
   });
 
   it('that one was away for reaches it later: it asks, and only members are told', async () => {

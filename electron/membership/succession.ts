@@ -54,6 +54,9 @@ export class Succession {
   /** The last that were found to belong together: to find that out costs too much for every tick. */
   #checked: { certificate: string; key: string } | null = null;
   #busy = false;
+  #stopped = false;
+  /** The last key that was put on the disk. */
+  #keeping: Promise<void> = Promise.resolve();
 
   constructor(ports: SuccessionPorts) {
     this.#ports = ports;
@@ -68,6 +71,12 @@ export class Succession {
       .finally(() => {
         this.#busy = false;
       });
+  }
+
+  /** Resolves when no key is being written, and none will be. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await Promise.allSettled([this.#keeping]);
   }
 
   /** What a member says of this. */
@@ -90,6 +99,14 @@ export class Succession {
     if (generation === undefined) return null;
     const privateKey = this.#keyOf(generation);
     return privateKey === null ? null : { generation, privateKey };
+  }
+
+  /** Whether it is on the disk now. After a stop it is not: the directory may be another member's by then. */
+  async #keep(generation: number, key: string): Promise<boolean> {
+    if (this.#stopped) return false;
+    this.#keeping = this.#ports.keep(generation, key);
+    await this.#keeping;
+    return true;
   }
 
   #remember(key: string): void {
@@ -116,23 +133,24 @@ export class Succession {
 
   /** The newest one's key: what was handed out, once the roster vouches for it; otherwise it is asked for. */
   async #takeOver(): Promise<void> {
-    const { roster, keep, belongs, connected, tell } = this.#ports;
+    const { roster, belongs, connected, tell } = this.#ports;
     const newest = roster().authorities.at(-1);
     if (newest === undefined || this.#keyOf(newest.generation) !== null) return;
     const key = this.#candidates.find((candidate) => belongs(candidate, newest.certificate));
-    if (key !== undefined) return keep(newest.generation, key);
-    for (const peer of connected()) tell(peer, { type: 'authorityWanted', generation: newest.generation });
+    if (key !== undefined) await this.#keep(newest.generation, key);
+    else
+      for (const peer of connected()) tell(peer, { type: 'authorityWanted', generation: newest.generation });
   }
 
   async #succeed(): Promise<void> {
-    const { roster, rules, keep, connected, tell, submit } = this.#ports;
+    const { roster, rules, connected, tell, submit } = this.#ports;
     const signer = this.signer();
     // Without the old key nobody vouches for the new one; whoever has it leads one day, or hands it over.
     if (signer === null) return;
     const { authority, tombstones } = await this.#successor(signer.generation + 1);
     const { generation, certificate, privateKey } = authority;
     this.#remember(privateKey);
-    await keep(generation, privateKey);
+    if (!(await this.#keep(generation, privateKey))) return;
     for (const peer of connected()) {
       if (memberOf(roster(), peer) !== null)
         tell(peer, { type: 'authorityKey', generation, key: privateKey });

@@ -62,8 +62,9 @@ export function startNewcomers(): Newcomers {
     const number = workstations.push(workstation) - 1;
     onTestFinished(async () => {
       await consoles.closePages();
-      expect(consoles.takeFaults()).toEqual([]);
+      const faults = consoles.takeFaults();
       await workstation.process.kill();
+      expect(faults).toEqual([]);
     });
     await started(workstation.process);
     return Object.assign(await consoles.open(number, {}, heading), { number, link });
