@@ -3,8 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { until } from '../../electron/testing/until.ts';
 import { type Cluster, shopCluster } from './cluster.ts';
 import { LOAD, residentOf, REST_MS, write } from './cost.ts';
-import { type Etcd, withEtcd } from './etcd/etcd.ts';
-import { ratioOf } from './in-turns.ts';
+import { withEtcd } from './etcd/etcd.ts';
+import { inTurns, ratioOf } from './in-turns.ts';
 import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
@@ -12,60 +12,63 @@ import { withClients } from './with-clients.ts';
 
 const WRITES = 100_000;
 const MISSED = 20_000;
-const STARTS = 9;
+/** Of two starts each. */
+const ROUNDS = 5;
 const CATCH_UP_MS = 120_000;
 
 /** `fill` writes so often, and rejects unless all of it was done. */
-type Contender = Cluster & Readonly<{ fill: (writes: number) => Promise<void> }>;
-/** Ours first; etcd is the second, if any. */
-type Contenders = readonly Contender[];
+type Contender = Cluster & Readonly<{ fill: (writes: number) => Promise<unknown> }>;
+/** `theirs`: etcd, if it takes part. */
+type Both<T> = Readonly<{ ours: T; theirs: T | null }>;
 
 export const growth: Part = {
   name: 'growth',
   measure: ({ againstEtcd }) =>
-    withClients({}, (shop, clients) =>
-      withEtcd(againstEtcd, async (etcd) => {
-        const ours = { ...shopCluster(shop), fill: (writes: number) => write(shop, clients, writes) };
-        const all = etcd === null ? [ours] : [ours, contenderOf(etcd)];
-        const founded = await memoryAtRest(all, 'at rest, as it was founded', '100 MB');
+    withEtcd(againstEtcd, (etcd) =>
+      withClients({}, async (shop, clients) => {
+        const both: Both<Contender> = {
+          ours: { ...shopCluster(shop), fill: (writes) => write(shop, clients, writes) },
+          theirs: etcd && { ...etcd.cluster, fill: (writes) => etcd.load({ ...LOAD, atMost: writes }) },
+        };
+        const founded = await memoryAtRest(both, 'at rest, as it was founded', '100 MB');
         await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
-        for (const { fill } of all) await fill(WRITES);
-        const filled = await memoryAtRest(all, `after ${WRITES} writes`, '200 MB');
-        return [founded, filled, ...(await starts(all)), await catchUp(all)];
+        await each(both, ({ fill }) => fill(WRITES));
+        const filled = await memoryAtRest(both, `after ${WRITES} writes`, '200 MB');
+        return [founded, filled, ...(await starts(both)), await catchUp(both)];
       }),
     ),
 };
 
-const contenderOf = (etcd: Etcd): Contender => ({
-  ...etcd.cluster,
-  fill: async (writes) => {
-    const { unanswered } = await etcd.load({ ...LOAD, atMost: writes });
-    if (unanswered > 0) throw new Error(`etcd failed ${unanswered} of ${writes} writes.`);
-  },
-});
-
-async function memoryAtRest(all: Contenders, when: string, must: string): Promise<Figure> {
-  await pause(REST_MS);
-  return besideEtcd(`memory ${when}: resident`, 'MB', await Promise.all(all.map(residentOf)), must);
+/** etcd first: of the two it has then had the longer rest. */
+async function each<T>(
+  { ours, theirs }: Both<Contender>,
+  act: (one: Contender) => Promise<T>,
+): Promise<Both<T>> {
+  return { theirs: theirs && (await act(theirs)), ours: await act(ours) };
 }
 
-/** In turns, since a start is nearly all processor time, and a machine's speed drifts. */
-async function starts(all: Contenders): Promise<readonly Figure[]> {
-  const samples = all.map((): number[] => []);
-  for (let turn = 0; turn < STARTS; turn++)
-    for (const [side, contender] of all.entries()) samples[side]?.push(await comeBack(contender, 0));
-  const [ours = [], theirs] = samples;
+async function memoryAtRest(both: Both<Contender>, when: string, must: string): Promise<Figure> {
+  await pause(REST_MS);
+  return besideEtcd(`memory ${when}: resident`, 'MB', await each(both, residentOf), must);
+}
+
+async function starts({ ours, theirs }: Both<Contender>): Promise<readonly Figure[]> {
+  const [own, others] = await inTurns(
+    ROUNDS,
+    () => comeBack(ours, 0),
+    async () => (theirs === null ? Number.NaN : comeBack(theirs, 0)),
+  );
+  const samples = { ours: own, theirs: theirs && others };
   const times = besideEtcd('killed and started → a linearizable read', 'ms', samples, '1,000 ms');
-  if (theirs === undefined) return [times];
+  if (theirs === null) return [times];
   return [
     times,
-    { kind: 'figure', what: '… ÷ etcd’s', unit: '×', times: STARTS, ours: ratioOf([ours, theirs]) },
+    { kind: 'figure', what: '… ÷ etcd’s', unit: '×', times: own.length, ours: ratioOf([own, others]) },
   ];
 }
 
-async function catchUp(all: Contenders): Promise<Figure> {
-  const samples: number[][] = [];
-  for (const contender of all) samples.push([await comeBack(contender, MISSED)]);
+async function catchUp(both: Both<Contender>): Promise<Figure> {
+  const samples = await each(both, async (one) => [await comeBack(one, MISSED)]);
   return besideEtcd(`away for ${MISSED} entries, and started → a linearizable read`, 'ms', samples);
 }
 
@@ -85,13 +88,9 @@ async function comeBack(
   return performance.now() - begun;
 }
 
-/** @param samples in the order of the contenders */
 const besideEtcd = (
   what: string,
   unit: Figure['unit'],
-  [ours = [], theirs]: readonly (readonly number[])[],
+  { ours, theirs }: Both<readonly number[]>,
   must?: string,
-): Figure => ({
-  ...figureOf(what, unit, ours, must),
-  ...(theirs === undefined ? {} : { theirs: spread(theirs) }),
-});
+): Figure => ({ ...figureOf(what, unit, ours, must), ...(theirs && { theirs: spread(theirs) }) });

@@ -24,7 +24,7 @@ const Told = z
   .object({ perSecond: z.number(), p50: z.number(), p99: z.number(), failed: z.number() })
   .transform(({ failed, ...rates }): Loaded => ({ ...rates, refused: 0, unanswered: failed }));
 
-/** `atMost`: it ends sooner once so many were asked. */
+/** `atMost`: it ends sooner once so many are done, and fails if one of them does. */
 export type Load = Readonly<{
   operation: Operation;
   clients: number;
@@ -103,8 +103,9 @@ export class Etcd {
     if (at === null) throw new Error('etcd has no leader.');
     const flags = { op: operation, c: clients, warm: warmUpMs, ms, most: atMost, ep: at };
     const args = Object.entries(flags).map(([name, value]) => `-${name}=${value}`);
-    const { stdout } = await run(this.#load, args);
-    return Told.parse(JSON.parse(stdout));
+    const load = new RunningProcess(this.#load, args);
+    if ((await load.ended).code !== 0) throw new Error(`The load on etcd failed: ${load.stderr}`);
+    return Told.parse(JSON.parse(load.stdout));
   }
 
   /** Its nodes, for whoever wants them to fail. */

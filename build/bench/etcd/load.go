@@ -24,7 +24,7 @@ func main() {
 	clients := flag.Int("c", 1, "clients")
 	warm := flag.Int("warm", 500, "ms before anything counts")
 	length := flag.Int("ms", 3000, "ms that count")
-	most := flag.Int64("most", 0, "it ends once so many were asked; 0: only the time counts")
+	most := flag.Int64("most", 0, "it ends once so many are done, or one of them fails; 0: only the time counts")
 	endpoint := flag.String("ep", "127.0.0.1:2379", "the node")
 	flag.Parse()
 
@@ -70,7 +70,10 @@ func main() {
 				}
 				err := do(shared[c%connections], n)
 				answered := time.Now()
-				if err != nil {
+				if err != nil && *most > 0 {
+					fmt.Fprintln(os.Stderr, err)
+					os.Exit(1)
+				} else if err != nil {
 					atomic.AddInt64(&failed, 1)
 				} else if !now.Before(begin) {
 					times[c] = append(times[c], float64(answered.Sub(now).Microseconds())/1000)
