@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
@@ -15,9 +15,9 @@ beforeEach(() => {
   return () => rmSync(directory, { recursive: true });
 });
 
-function run(): unknown {
+function run(stage = 0): unknown {
   const module = { exports: {} };
-  runCached(module, file)();
+  runCached(module, file)(stage);
   return module.exports;
 }
 
@@ -37,6 +37,16 @@ it.each([
   writeFileSync(`${file}.cache`, spoilt);
   expect(run()).toBe('part1');
   expect(readFileSync(`${file}.cache`)).not.toEqual(spoilt);
+});
+
+it('keeps anew only what has come to a later stage', () => {
+  const isKept = (stage: number) => {
+    utimesSync(`${file}.cache`, 0, 0);
+    expect(run(stage)).toBe('part1');
+    return statSync(`${file}.cache`).mtimeMs > 0;
+  };
+  run(1);
+  expect([1, 0, 2, 1, 2].map(isKept)).toEqual([false, false, true, false, false]);
 });
 
 it('does without where nothing can be kept', () => {

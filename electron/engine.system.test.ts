@@ -1,13 +1,18 @@
 /** What `engine.ts` does to V8, as it is built: the flags are V8's own, and may mean something else to its next version. */
 import { execFile } from 'node:child_process';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { cp, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
+import { recordsOf } from './in-directory.ts';
 import { NODE_FLAGS } from './node-flags.ts';
+import { layout } from './storage/files.ts';
 import { DIST } from './testing/run-entry.ts';
 import { startShop } from './testing/shop-processes.ts';
+import { until } from './testing/until.ts';
 
 const run = promisify(execFile);
 
@@ -47,6 +52,35 @@ it('a start takes what the one before compiled', async () => {
   expect(before).not.toEqual([]);
   // What V8 does not take is written anew.
   expect(await written()).toEqual(before);
+});
+
+it('the first start with a snapshot keeps what it compiled for that, too', async () => {
+  // A program of its own: other tests have started today's with snapshots.
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-program-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const isCache = (name: string) => name.endsWith('.cache');
+  await cp(join(DIST, 'node'), directory, { recursive: true, filter: (name) => !isCache(name) });
+  const keptBytes = async () => {
+    const caches = (await readdir(directory)).filter(isCache);
+    const files = await Promise.all(caches.map((name) => stat(join(directory, name))));
+    return files.reduce((sum, { size }) => sum + size, 0);
+  };
+  const shop = await startShop({ workstations: 1, program: () => join(directory, 'headless.js') });
+  onTestFinished(() => shop.stopAll());
+  const before = await keptBytes();
+
+  const add = async () => {
+    const headers = { 'content-type': 'application/json' };
+    const body = JSON.stringify({ id: randomUUID(), company: 'Prusa', model: 'MK4' });
+    const response = await fetch(`${shop.url(1)}/api/v1/printers`, { method: 'POST', headers, body });
+    expect(await response.json()).toEqual({ success: true });
+  };
+  // As many as it takes for a snapshot at rest.
+  for (let n = 0; n < 50; n++) await Promise.all(Array.from({ length: 50 }, add));
+  const snapshots = layout(recordsOf(shop.directory(1))).snapshots;
+  await until('a snapshot', async () => (await readdir(snapshots)).some((name) => name.endsWith('.snap')));
+  await shop.restart(1);
+  expect(await keptBytes()).toBeGreaterThan(before);
 });
 
 /** What `headless` consists of, in the order in which it is loaded. */

@@ -163,7 +163,7 @@ export type Input =
   | Readonly<{ type: 'persisted'; write: number }>
   /** A snapshot up to here is durable: entries that it covers may leave memory. */
   | Readonly<{ type: 'compacted'; snapshot: SnapshotMeta }>
-  /** Answer to `storeSnapshotChunk`: `offset` bytes of it are durable. */
+  /** Answer to `storeSnapshotChunk`: `offset` bytes of it are kept, though not beyond a crash. */
   | Readonly<{ type: 'snapshotChunkStored'; snapshot: SnapshotMeta; offset: number }>
   /** Answer to the last `storeSnapshotChunk`: it is whole, checked, durable and in place. */
   | Readonly<{ type: 'snapshotStored'; snapshot: SnapshotMeta }>

@@ -89,7 +89,7 @@ export async function repair(directory: string, found: Found): Promise<void> {
   // Nothing may stand incomplete before the line that is added now.
   if (scan.damage === null) await tidyLog(places.log, scan);
   const line = toLine(number, hardState, found.lastIndex + 1, 0, '[]', {
-    reset: found.lastIndex === (snapshots.newest?.index ?? 0),
+    reset: found.lastIndex === (snapshots.newest?.meta.index ?? 0),
     ...(scan.lastWrite === null ? {} : { previous: scan.lastWrite }),
   });
   await writeAtomically(segmentPath(places.log, number), line);

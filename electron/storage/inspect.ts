@@ -30,7 +30,8 @@ export async function inspect(directory: string): Promise<Found> {
   const places = layout(directory);
   const marked = await readMark(directory);
   const snapshots = await scanSnapshots(places.snapshots);
-  const { newest, damaged } = snapshots;
+  const { damaged } = snapshots;
+  const newest = snapshots.newest?.meta ?? null;
   const scan = await scanLog(places.log, newest?.index);
   if (scan.hardState === null && (scan.written || newest !== null || damaged.length > 0)) {
     throw new VoteLostError(trouble('voteLost', { directory }));

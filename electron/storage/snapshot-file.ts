@@ -5,6 +5,7 @@
 import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
+import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
@@ -25,6 +26,9 @@ const MAX_LINE_BYTES = 16 * 1024 * 1024;
 export class DamagedSnapshotError extends StorageError {
   override name = 'DamagedSnapshotError';
 }
+
+/** Of a file that was found whole: what it is a snapshot of, and the CRC-32 of all that its SHA-256 covers. */
+export type Verified = Readonly<{ meta: SnapshotMeta; crc: number }>;
 
 const trailer = z.strictObject({ sha256: z.string(), records: z.int().min(0) });
 
@@ -68,18 +72,19 @@ export async function createSnapshotFile(
 /**
  * Yields the records in slices of at most 500 and throws at the end unless the checksum of the whole file is right; so
  * what was yielded counts only once all of it was.
+ * @param crc where it was verified before: that it still has those bytes is seen in a tenth of the time
  * @throws DamagedSnapshotError, NewerFormatError
  */
-export async function* readSnapshotFile(path: string): AsyncGenerator<readonly string[], void> {
-  for await (const piece of checked(path)) {
+export async function* readSnapshotFile(path: string, crc?: number): AsyncGenerator<readonly string[], void> {
+  for await (const piece of checked(path, crc)) {
     const records = piece.toString('utf8', 0, piece.length - 1).split('\n');
     for (let from = 0; from < records.length; from += MAX_SLICE_RECORDS)
       yield records.slice(from, from + MAX_SLICE_RECORDS);
   }
 }
 
-/** Reads the whole file in slices; returns what it is a snapshot of. Errors as `readSnapshotFile`. */
-export async function verifySnapshotFile(path: string): Promise<SnapshotMeta> {
+/** Reads the whole file in slices. Errors as `readSnapshotFile`. */
+export async function verifySnapshotFile(path: string): Promise<Verified> {
   const pieces = checked(path);
   for (;;) {
     const { done, value } = await pieces.next();
@@ -88,8 +93,9 @@ export async function verifySnapshotFile(path: string): Promise<SnapshotMeta> {
 }
 
 /** The records' lines as they lie in the file, many in a piece; for the rest as `readSnapshotFile`. */
-async function* checked(path: string): AsyncGenerator<Buffer, SnapshotMeta> {
-  const hash = createHash('sha256');
+async function* checked(path: string, knownCrc?: number): AsyncGenerator<Buffer, Verified> {
+  const hash = knownCrc === undefined ? createHash('sha256') : null;
+  let crc = 0;
   let meta: SnapshotMeta | null = null;
   let records = 0;
   let last: Buffer | null = null;
@@ -98,7 +104,8 @@ async function* checked(path: string): AsyncGenerator<Buffer, SnapshotMeta> {
       last = bytes;
       break;
     }
-    hash.update(bytes);
+    hash?.update(bytes);
+    crc = crc32(bytes, crc);
     let piece = bytes;
     if (meta === null) {
       const end = bytes.indexOf(NEWLINE);
@@ -110,8 +117,9 @@ async function* checked(path: string): AsyncGenerator<Buffer, SnapshotMeta> {
     yield piece;
   }
   if (last === null || meta === null) throw damaged(path, trouble('incomplete'));
-  const end = trailer.safeParse(parsed(last));
-  if (end.success && end.data.records === records && end.data.sha256 === hash.digest('hex')) return meta;
+  const end = trailer.safeParse(parsed(last)).data;
+  const isAsWritten = hash === null ? crc === knownCrc : hash.digest('hex') === end?.sha256;
+  if (isAsWritten && end?.records === records) return { meta, crc };
   throw damaged(path, trouble('badChecksum'));
 }
 

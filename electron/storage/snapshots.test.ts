@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
+import { type FileHandle, open, readdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { seal } from './checksum.ts';
 import { FullError, NewerFormatError, StorageError } from './errors.ts';
@@ -192,6 +192,25 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
+  it('is synced after each MiB and at its end, not after each chunk', async () => {
+    const from = await openStorage(await emptyDirectory(), small);
+    await takeSnapshot(from, meta(4, 2), Array<string>(2_600).fill('x'.repeat(1_023)));
+    const directory = await emptyDirectory();
+    await using(directory, async (to) => {
+      const handle = await open(join(directory, 'any'), 'w');
+      await handle.close();
+      const datasync = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'datasync');
+      onTestFinished(() => datasync.mockRestore());
+      const syncs: number[] = [];
+      for await (const { offset, data, done } of chunks(from, meta(4, 2))) {
+        await to.storeSnapshotChunk(meta(4, 2), offset, data, done);
+        syncs.push(datasync.mock.calls.length);
+      }
+      expect(syncs.join('')).toBe('000000011111111222223');
+    });
+    await from.close();
+  });
+
   it('replaces a log of another history, even one that is longer', async () => {
     const from = await sender();
     const directory = await emptyDirectory();
@@ -249,14 +268,57 @@ describe('a snapshot on its way to another node', () => {
       await appendEach(to, entries(1, 1, 1));
     });
   });
+});
 
-  it('is read back with a sentence when it went bad meanwhile', async () => {
+it('a snapshot’s SHA-256 is worked out when it is opened, and not once more when it is loaded', async () => {
+  const directory = await emptyDirectory();
+  await using(directory, async (storage) => {
+    await appendEach(storage, entries(1, 4, 2));
+    await takeSnapshot(storage, meta(4, 2), ['one']);
+  });
+  await using(directory, async (storage) => {
+    const path = join(directory, 'snapshots', '4-2.snap');
+    await writeFile(
+      path,
+      (await readFile(path, 'utf8')).replace(/"sha256":"\w+"/, '"sha256":"not looked at"'),
+    );
+    expect(await recordsOf(storage)).toEqual(['one']);
+  });
+});
+
+describe('a snapshot that went bad is read back with a sentence', () => {
+  const take = (storage: Storage) => takeSnapshot(storage, meta(4, 2), ['one', 'two']);
+  const fileIn = (directory: string) => join(directory, 'snapshots', '4-2.snap');
+
+  async function expectNoticed(storage: Storage, directory: string): Promise<void> {
+    expect(await recordsOf(storage)).toEqual(['one', 'two']);
+    await writeFile(fileIn(directory), (await readFile(fileIn(directory), 'utf8')).replace('two', 'tvo'));
+    await expect(recordsOf(storage)).rejects.toThrow(/does not match its checksum/);
+  }
+
+  it('since it was written', async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
-      await takeSnapshot(storage, meta(4, 2), ['one', 'two']);
-      const path = join(directory, 'snapshots', '4-2.snap');
-      await writeFile(path, (await readFile(path, 'utf8')).replace('two', 'tvo'));
-      await expect(recordsOf(storage)).rejects.toThrow(/does not match its checksum/);
+      await take(storage);
+      await expectNoticed(storage, directory);
+    });
+  });
+
+  it('since it was found whole at a start', async () => {
+    const directory = await emptyDirectory();
+    await using(directory, async (storage) => {
+      await appendEach(storage, entries(1, 4, 2));
+      await take(storage);
+    });
+    await using(directory, (storage) => expectNoticed(storage, directory));
+  });
+
+  it('since it was received', async () => {
+    const [from, to] = [await emptyDirectory(), await emptyDirectory()];
+    await using(from, take);
+    await using(to, async (storage) => {
+      await storage.storeSnapshotChunk(meta(4, 2), 0, await readFile(fileIn(from)), true);
+      await expectNoticed(storage, to);
     });
   });
 });

@@ -10,18 +10,24 @@ import {
   createSnapshotFile,
   DamagedSnapshotError,
   readSnapshotFile,
+  type Verified,
   verifySnapshotFile,
 } from './snapshot-file.ts';
 import type { SnapshotWriter } from './types.ts';
 
 /** What lies in the directory. Damaged ones are newer than `newest`. */
 export type SnapshotScan = Readonly<{
-  newest: SnapshotMeta | null;
+  newest: Verified | null;
   damaged: readonly Readonly<{ path: string; why: Trouble }>[];
 }>;
 
 const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
 const CHUNK_BYTES = 128 * 1024;
+/**
+ * What comes in has to be on the disk only at its end: a transfer does not outlive a crash. It is synced on the way so that no
+ * sync has much to do, for which a write to the log would wait.
+ */
+const SYNC_BYTES = 1024 * 1024;
 
 const nameOf = (meta: SnapshotMeta): string => `${meta.index}-${meta.term}.snap`;
 
@@ -40,8 +46,8 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
   for (const { name } of found) {
     const path = join(directory, name);
     try {
-      const meta = await verifySnapshotFile(path);
-      if (nameOf(meta) === name) return { newest: meta, damaged };
+      const newest = await verifySnapshotFile(path);
+      if (nameOf(newest.meta) === name) return { newest, damaged };
       damaged.push({ path, why: trouble('snapshotDamaged', { path, what: trouble('otherName') }) });
     } catch (error) {
       if (!(error instanceof DamagedSnapshotError)) throw error;
@@ -59,26 +65,28 @@ export async function tidySnapshots(directory: string, newest: SnapshotMeta | nu
   }
 }
 
-type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size: number };
+/** Without `crc`: it was written here since the start. */
+type Kept = Readonly<{ meta: SnapshotMeta; crc?: number }>;
+type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size: number; synced: number };
 
 export class Snapshots {
   readonly #directory: string;
   readonly #installed: (meta: SnapshotMeta) => void;
-  #newest: SnapshotMeta | null;
+  #newest: Kept | null;
   #incoming: Incoming | null = null;
   #writing = 0;
   readonly #writers = new Set<SnapshotWriter>();
   #settling: Promise<void> = Promise.resolve();
 
   /** @param installed told of each snapshot that came from another node, once it is in place */
-  constructor(directory: string, newest: SnapshotMeta | null, installed: (meta: SnapshotMeta) => void) {
+  constructor(directory: string, newest: Verified | null, installed: (meta: SnapshotMeta) => void) {
     this.#directory = directory;
     this.#newest = newest;
     this.#installed = installed;
   }
 
   get newest(): SnapshotMeta | null {
-    return this.#newest;
+    return this.#newest?.meta ?? null;
   }
 
   async create(meta: SnapshotMeta): Promise<SnapshotWriter> {
@@ -86,7 +94,7 @@ export class Snapshots {
     const path = join(this.#directory, `writing-${this.#writing}.tmp`);
     const settle = async () => {
       this.#writers.delete(writer);
-      await this.#settle(path, meta);
+      await this.#settle(path, { meta });
     };
     const discard = async () => {
       this.#writers.delete(writer);
@@ -98,11 +106,11 @@ export class Snapshots {
   }
 
   async *read(): AsyncGenerator<readonly string[]> {
-    if (this.#newest !== null) yield* readSnapshotFile(this.#path(this.#newest));
+    if (this.#newest !== null) yield* readSnapshotFile(this.#path(this.#newest.meta), this.#newest.crc);
   }
 
   async chunk(meta: SnapshotMeta, offset: number): Promise<{ data: Uint8Array; done: boolean } | null> {
-    const newest = this.#newest;
+    const { newest } = this;
     if (newest?.index !== meta.index || newest.term !== meta.term) return null;
     let handle: FileHandle;
     try {
@@ -135,8 +143,11 @@ export class Snapshots {
       return 'rejected';
     }
     await incoming.handle.writeFile(data);
-    await incoming.handle.datasync();
     incoming.size += data.length;
+    if (done || incoming.size - incoming.synced >= SYNC_BYTES) {
+      await incoming.handle.datasync();
+      incoming.synced = incoming.size;
+    }
     return done ? await this.#install(meta) : 'stored';
   }
 
@@ -154,39 +165,42 @@ export class Snapshots {
 
   async #begin(meta: SnapshotMeta): Promise<void> {
     await this.#stopReceiving();
-    this.#incoming = { meta, handle: await open(this.#incomingPath(), 'w'), size: 0 };
+    this.#incoming = { meta, handle: await open(this.#incomingPath(), 'w'), size: 0, synced: 0 };
   }
 
   async #install(meta: SnapshotMeta): Promise<'installed' | 'rejected'> {
     await this.#stopReceiving();
+    let verified: Verified;
     try {
-      if (!isSame(await verifySnapshotFile(this.#incomingPath()), meta)) return 'rejected';
+      verified = await verifySnapshotFile(this.#incomingPath());
     } catch (error) {
       if (error instanceof DamagedSnapshotError) return 'rejected';
       throw error;
     }
-    await this.#settle(this.#incomingPath(), meta);
+    if (!isSame(verified.meta, meta)) return 'rejected';
+    await this.#settle(this.#incomingPath(), verified);
     this.#installed(meta);
     return 'installed';
   }
 
   /** Puts a finished file in place, one at a time: an own one and a received one may end together. */
-  #settle(path: string, meta: SnapshotMeta): Promise<void> {
-    const settled = this.#settling.then(() => this.#replace(path, meta));
+  #settle(path: string, kept: Kept): Promise<void> {
+    const settled = this.#settling.then(() => this.#replace(path, kept));
     this.#settling = settled.catch(() => undefined);
     return settled;
   }
 
   /** Something newer may be there by now; it stays. */
-  async #replace(path: string, meta: SnapshotMeta): Promise<void> {
-    if (this.#newest !== null && this.#newest.index > meta.index) {
+  async #replace(path: string, kept: Kept): Promise<void> {
+    const { meta } = kept;
+    const before = this.newest;
+    if (before !== null && before.index > meta.index) {
       await removeFile(path);
       return;
     }
-    const before = this.#newest;
     await rename(path, this.#path(meta));
     await fsyncDirectory(this.#directory);
-    this.#newest = meta;
+    this.#newest = kept;
     if (before !== null && nameOf(before) !== nameOf(meta)) await removeFile(this.#path(before));
   }
 

@@ -16,7 +16,7 @@ export type Opened = Readonly<{
 }>;
 
 /**
- * A node's durable memory. Every promise resolves after the data is on disk (fsynced). Any
+ * A node's durable memory. Every promise resolves after the data is on disk (fsynced), but for parts of a snapshot. Any
  * rejection is a `StorageError`; after one on a write nothing more is written until the store has been
  * closed and opened anew.
  */
