@@ -2,7 +2,9 @@
  * Every screen, dialog and state, in both themes: nothing that axe finds wrong, nothing cut at 200 % zoom, and nothing
  * that moves for whoever asked for less motion.
  */
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type axe from 'axe-core';
 import type { RunOptions } from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
@@ -16,6 +18,9 @@ import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
 import { untilStill } from './stagehand.ts';
+
+/** Goes into every page: half as long as `axe.source`. */
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** A window of 1280 × 900 whose user has zoomed to 200 %. */
 const ZOOMED = { width: 640, height: 450 };
@@ -77,7 +82,7 @@ describe.each(STAGES)('the stage %s', (stage) => {
       const form = FORM_OF.get(scene.name);
       if (form !== undefined) await expect.poll(() => openForm(page)).toBe(form);
       expect(await page.evaluate(moving)).toEqual([]);
-      await page.evaluate(axe.source);
+      await page.evaluate(AXE);
       for (const { colorScheme, only } of THEMES) {
         await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
         expect({ colorScheme, found: await violations(page, only) }).toEqual({ colorScheme, found: [] });

@@ -1,7 +1,7 @@
 /** A clock that is set back by an hour while somebody works: what is shown stays calm, and nothing is lost. */
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { PATIENCE_MS } from '../testing/consoles.ts';
+import { TICK_MS } from '../store/now.ts';
 import { startJourney } from '../testing/journey.ts';
 import {
   button,
@@ -51,20 +51,26 @@ async function setClock(page: Page, byMs: number): Promise<void> {
   }, byMs);
 }
 
-/** Longer than a page takes to look at the clock. */
-const showsSoon = (within: Locator, what: RegExp) =>
-  expect.poll(() => within.innerText(), { timeout: 2 * PATIENCE_MS }).toMatch(what);
+/** Has the page look at the clock twice a second; how often it does by itself stands in `store/now.test.ts`. */
+async function hurry(page: Page): Promise<void> {
+  await page.addInitScript((tick) => {
+    const every = window.setInterval.bind(window);
+    Reflect.set(window, 'setInterval', (work: () => void, ms: number) => every(work, ms === tick ? 500 : ms));
+  }, TICK_MS);
+  await page.reload();
+}
 
 it('a clock that is set back an hour while the page is open changes nothing but what time it is', async () => {
   const page = await journey().consoles.open(1);
+  await hurry(page);
   const card = printerOf(page, 'MK4S-1');
   await says(card, /% \(estimated\)/);
 
   // Half an hour into the print, by the clock; then an hour back, in front of its start.
   await setClock(page, HOUR_MS / 2);
-  await showsSoon(card, /2[45] % \(estimated\)/);
+  await says(card, /2[45] % \(estimated\)/);
   await setClock(page, -HOUR_MS / 2);
-  await showsSoon(card, /\b0 % \(estimated\)/);
+  await says(card, /\b0 % \(estimated\)/);
   expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);
 
   // What is done now is told, can be taken back for as long as ever, and stands on top of what was done before.

@@ -1,6 +1,6 @@
 /** The time of day, looked at now and then: one timer for the whole page, and none while nobody shows a time. */
 
-const TICK_MS = 20_000;
+export const TICK_MS = 20_000;
 
 export type Now = Readonly<{
   /** Calls back when it is another time; returns how to stop. */

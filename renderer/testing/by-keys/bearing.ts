@@ -5,8 +5,9 @@ export type Bearing = Readonly<{
   /** What the keys operate, in words. */
   name: string;
 }> &
+  /** `type`: of what was pointed at, where that is an input. */
   (
-    | Readonly<{ is: 'here' }>
+    | Readonly<{ is: 'here'; type: string | null }>
     | Readonly<{ is: 'away'; key: string; times: number }>
     /** Keys do not lead there as things are; they may when something has been drawn. */
     | Readonly<{ is: 'barred'; why: string }>
@@ -33,7 +34,8 @@ export function bearingOf(target: Element): Bearing {
 
   if (control === null) return barred('it is nothing that keys operate');
   if (control.matches(':disabled, [aria-disabled=true]')) return barred('it is disabled');
-  if (active === control) return { name, is: 'here' };
+  if (active === control)
+    return { name, is: 'here', type: target instanceof HTMLInputElement ? target.type : null };
   if (active === null || active === document.body) {
     const left: unknown = Reflect.get(window, 'focusWasAt');
     // Of a page that was just opened nothing has the focus, and the first Tab leads to its first control.

@@ -17,14 +17,10 @@ declare module 'vitest' {
   }
 }
 
-const kindOf = (control: Locator) =>
-  control.evaluate((element) => (element instanceof HTMLInputElement ? element.type : 'none'));
-
 const byKeys: Partial<Locator> & ThisType<Locator> = {
   async click({ timeout, modifiers = [] } = {}) {
-    await reach(this, timeout);
-    const kind = await kindOf(this);
-    await this.page().keyboard.press([...modifiers, kind === 'checkbox' ? 'Space' : 'Enter'].join('+'));
+    const type = await reach(this, timeout);
+    await this.page().keyboard.press([...modifiers, type === 'checkbox' ? 'Space' : 'Enter'].join('+'));
   },
   async check({ timeout } = {}) {
     await reach(this, timeout);
@@ -35,8 +31,7 @@ const byKeys: Partial<Locator> & ThisType<Locator> = {
     if (await this.isChecked()) await this.page().keyboard.press('Space');
   },
   async fill(value, { timeout } = {}) {
-    await reach(this, timeout);
-    await typeInto(this, value);
+    await typeInto(this, value, await reach(this, timeout));
   },
   async pressSequentially(text, { timeout } = {}) {
     await reach(this, timeout);

@@ -64,16 +64,14 @@ describe('what is reached', () => {
     const field = await shown(
       '<input id=it value=old><input type=date><input type=datetime-local><select><option>a<option disabled>b<option>c</select>',
     );
-    await reach(field);
-    await typeInto(field, 'new');
+    await typeInto(field, 'new', await reach(field));
     expect(await field.inputValue()).toBe('new');
     for (const [type, value] of [
       ['date', '2026-03-01'],
       ['datetime-local', '2026-12-31T00:05'],
     ] as const) {
       const date = page.locator(`[type=${type}]`);
-      await reach(date);
-      await typeInto(date, value);
+      await typeInto(date, value, await reach(date));
       expect(await date.inputValue()).toBe(value);
     }
     await reach(page.locator('select'));

@@ -16,8 +16,9 @@ export class UnreachableError extends Error {}
 /**
  * Presses Tab, or arrows within menus and groups of radio buttons, until what is pointed at has the focus, in sight and
  * visibly. Rejects with UnreachableError where keys do not lead there.
+ * @returns its `type`, where it is an input: that says which keys operate it
  */
-export async function reach(target: Locator, timeout = PATIENCE_MS): Promise<void> {
+export async function reach(target: Locator, timeout = PATIENCE_MS): Promise<string | null> {
   const page = target.page();
   const end = performance.now() + timeout;
   await target.waitFor({ timeout });
@@ -36,7 +37,7 @@ export async function reach(target: Locator, timeout = PATIENCE_MS): Promise<voi
       continue;
     }
     const fault = bearing.is === 'here' ? await page.evaluate(faultOfFocus, name) : bearing.why;
-    if (fault === null) return;
+    if (fault === null) return bearing.is === 'here' ? bearing.type : null;
     if (performance.now() > end) throw unreachable(name, fault);
     await delay(LOOK_MS);
   }

@@ -4,10 +4,9 @@ import type { Locator } from 'playwright-core';
 /** What is longer is pasted, as people do. */
 const MOST_TYPED = 60;
 
-/** Puts that in place of all that the field holds. */
-export async function typeInto(field: Locator, value: string): Promise<void> {
+/** Puts that in place of all that the field holds. @param type as `reach` gave it */
+export async function typeInto(field: Locator, value: string, type: string | null): Promise<void> {
   const { keyboard } = field.page();
-  const type = await field.getAttribute('type');
   if (type === 'date' || type === 'datetime-local') return typeDate(field, value);
   await keyboard.press('ControlOrMeta+a');
   if (value === '') await keyboard.press('Delete');
