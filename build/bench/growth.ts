@@ -53,16 +53,20 @@ async function memoryAtRest(both: Both<Contender>, when: string, must: string): 
 }
 
 async function starts({ ours, theirs }: Both<Contender>): Promise<readonly Figure[]> {
+  const told = (samples: Both<readonly number[]>) =>
+    besideEtcd('killed and started → a linearizable read', 'ms', samples, '1,000 ms');
+  if (theirs === null) {
+    const own: number[] = [];
+    while (own.length < 2 * ROUNDS) own.push(await comeBack(ours, 0));
+    return [told({ ours: own, theirs })];
+  }
   const [own, others] = await inTurns(
     ROUNDS,
     () => comeBack(ours, 0),
-    async () => (theirs === null ? Number.NaN : comeBack(theirs, 0)),
+    () => comeBack(theirs, 0),
   );
-  const samples = { ours: own, theirs: theirs && others };
-  const times = besideEtcd('killed and started → a linearizable read', 'ms', samples, '1,000 ms');
-  if (theirs === null) return [times];
   return [
-    times,
+    told({ ours: own, theirs: others }),
     { kind: 'figure', what: '… ÷ etcd’s', unit: '×', times: own.length, ours: ratioOf([own, others]) },
   ];
 }
