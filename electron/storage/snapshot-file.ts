@@ -72,7 +72,7 @@ export async function createSnapshotFile(
 /**
  * Yields the records in slices of at most 500 and throws at the end unless the checksum of the whole file is right; so
  * what was yielded counts only once all of it was.
- * @param crc where it was verified before: that it still has those bytes is seen in a tenth of the time
+ * @param crc where it was verified before: that it still has those bytes is seen in an eighth of the time
  * @throws DamagedSnapshotError, NewerFormatError
  */
 export async function* readSnapshotFile(path: string, crc?: number): AsyncGenerator<readonly string[], void> {
