@@ -13,6 +13,7 @@ export type DropReason =
   | 'undecodable frame'
   | 'malformed message'
   /** Of connections. */
+  | 'abandoned'
   | 'handshake failed'
   | 'no certificate'
   | 'other protocol'

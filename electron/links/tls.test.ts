@@ -1,4 +1,5 @@
 /** What links over TLS promise beyond what all links do: where they listen, and what strangers can do. */
+import { execFileSync } from 'node:child_process';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 
@@ -177,6 +178,19 @@ describe('a node that listens over TLS', () => {
     one.socket.write(encodeFrame(helloFrame(helloOf('b'), [], 'a')).subarray(0, 20));
     await one.closed;
     expect(node.links.drops()).toEqual({ 'no hello in time': 1 });
+    await servesGoodPeer();
+  });
+
+  it('makes no handshake with those who gave up while it stood still, and only counts them', async () => {
+    const giveUp = `
+      for (let n = 0; n < 5; n++) {
+        const socket = require('node:tls').connect(${JSON.stringify(address)});
+        socket.on('connect', () => setImmediate(() => socket.destroy()));
+      }`;
+    // Holds this event loop meanwhile. The system takes the connections all the same.
+    execFileSync(process.execPath, ['--eval', giveUp]);
+    await expect.poll(() => node.links.drops()).toEqual({ abandoned: 5 });
+    expect(log).toEqual([]);
     await servesGoodPeer();
   });
 

@@ -5,6 +5,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import type { NodeId } from '../raft/types.ts';
+import { isAbandoned } from './abandoned.ts';
 import { AcceptLimit } from './accept-limit.ts';
 import { assertLinkAddress, LinkAddressError, LinkListenError, listenError, plainHost } from './address.ts';
 import { BulkLines } from './bulk-lines.ts';
@@ -91,7 +92,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     this.#bulk = new BulkLines(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
     this.#own = this.#ownEnd(options);
     this.#limit = new AcceptLimit(options.accept ?? defaultAccept);
-    this.#server = createServer((socket) => this.#accept(socket));
+    this.#server = createServer((socket) => void this.#accept(socket));
   }
 
   #ownEnd(options: TlsLinksOptions<M>): OwnEnd {
@@ -238,14 +239,17 @@ class SecureLinks<M> implements TlsLinks<M> {
     converse(this.#own, socket, credentials, { peer, address, protocol });
   }
 
-  #accept(raw: Socket): void {
+  async #accept(raw: Socket): Promise<void> {
     const from = plainHost(raw.remoteAddress);
-    if (this.#stopped()) return void raw.destroy();
     if (!this.#limit.admits(from, performance.now())) {
       this.#drops.count('too many from one address', from, `${from} opened too many connections.`);
-      raw.destroy();
-      return;
+      return void raw.destroy();
     }
+    if (await isAbandoned(raw)) {
+      this.#drops.count('abandoned', from, null);
+      return void raw.destroy();
+    }
+    if (this.#stopped()) return void raw.destroy();
     if (this.#held.makeRoom()) {
       this.#drops.count(
         'too many without hello',
