@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { MAX_BATCH } from '../../shared/domain/commands.ts';
 import { NotApplied, OutcomeUnknown } from './errors.ts';
 import { WINDOW } from './sessions.ts';
-import { Submissions } from './submissions.ts';
+import { MAX_COMMANDS, Submissions } from './submissions.ts';
 import { addPrinter } from './testing/workplace.ts';
 
 const command = addPrinter('MK4');
@@ -68,6 +69,19 @@ describe('the writes under way', () => {
     submissions.applied(1, { kind: 'answered', answer }, 0);
     void submissions.add(command, {}, 0);
     expect(submissions.size).toBe(1);
+  });
+
+  it('are fewer where they are batches, whose answers name every record and are kept as long', async () => {
+    const commands = Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const);
+    const batch = { type: 'batch', commands } as const;
+    const submissions = new Submissions();
+    const fitting = MAX_COMMANDS / MAX_BATCH;
+    for (let n = 0; n < fitting; n++) void submissions.add(batch, {}, 0);
+    for (let seq = 2; seq <= fitting; seq++) submissions.applied(seq, { kind: 'answered', answer }, 0);
+    await expect(submissions.add(command, {}, 0)).rejects.toThrow(NotApplied);
+    submissions.applied(1, { kind: 'answered', answer }, 0);
+    for (let n = 0; n < fitting; n++) void submissions.add(batch, {}, 0);
+    expect(submissions.size).toBe(fitting);
   });
 
   it('of a session that ended are unknown where they may have been appended, and go on where not', async () => {

@@ -16,6 +16,12 @@ const OUTCOME_MS = 5_000;
 /** A sending without an effect after this time is repeated: the link may have dropped it. */
 const RESEND_MS = 1_000;
 
+/**
+ * Commands in a window at most, those of batches one by one. The answer to a batch has an id for each, and all answers of a
+ * session are one line of a snapshot, which must not outgrow `MAX_LINE_BYTES` (`storage/snapshot-file.ts`).
+ */
+export const MAX_COMMANDS = 16_000;
+
 /** Under which key, and in whose name. */
 export type By = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
 
@@ -24,6 +30,8 @@ type Pending = {
   readonly key: string | undefined;
   readonly operator: string | undefined;
   readonly command: LogInput;
+  /** How many commands were taken in before it. */
+  readonly before: number;
   readonly since: number;
   readonly resolve: (answer: LogAnswer) => void;
   readonly reject: (error: Error) => void;
@@ -39,6 +47,7 @@ export class Submissions {
   #pending = new Map<number, Pending>();
   readonly #answered: (ms: number) => void;
   #next = 1;
+  #commands = 0;
 
   /** @param answered told how long each took that was answered */
   constructor(answered: (ms: number) => void = () => undefined) {
@@ -51,9 +60,13 @@ export class Submissions {
 
   /** Takes a write in; it is sent with the next `due`. @param now monotonic ms */
   add(command: LogInput, by: By, now: number): Promise<LogAnswer> {
-    if (this.#next - this.#low() >= WINDOW) {
+    const low = this.#low();
+    const before = this.#commands;
+    const after = before + (command.type === 'batch' ? command.commands.length : 1);
+    if (this.#next - low >= WINDOW || after - (this.#pending.get(low)?.before ?? before) > MAX_COMMANDS) {
       return Promise.reject(new NotApplied('too many changes are under way on this workstation; try again'));
     }
+    this.#commands = after;
     return new Promise((resolve, reject) => {
       const seq = this.#next++;
       this.#pending = renewed(this.#pending, seq).set(seq, {
@@ -61,6 +74,7 @@ export class Submissions {
         key: by.key,
         operator: by.operator,
         command,
+        before,
         since: now,
         resolve,
         reject,
