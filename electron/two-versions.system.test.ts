@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, afterAll, expect, it, onTestFinished } from 'vitest';
 import { MISCOUNTED } from '../shared/domain/testing/miscounted.ts';
+import { OVERDONE } from '../shared/domain/testing/overdone.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { unpackOlder } from './testing/older/unpack.ts';
 import { createShop, type ShopProcesses, startShop } from './testing/shop-processes.ts';
@@ -16,13 +17,14 @@ const WRITERS = 24;
 
 let place = '';
 /** The last program of each version of the rules. */
-const older = { 2: '', 3: '', 4: '', 5: '' };
+const older = { 2: '', 3: '', 4: '', 5: '', 8: '' };
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), 'printraft-older-'));
   older[2] = await unpackOlder(2, place);
   older[3] = await unpackOlder(3, place);
   older[4] = await unpackOlder(4, place);
   older[5] = await unpackOlder(5, place);
+  older[8] = await unpackOlder(8, place);
 });
 afterAll(() => rm(place, { recursive: true, force: true }));
 
@@ -266,6 +268,18 @@ it('corrects what earlier rules left promised once all workstations are updated'
   await work(shop, 'new', MANY);
   await sameEverywhere(shop);
   for (const number of shop.numbers) expect(shop.stderr(number)).not.toMatch(/had come to differ/);
+});
+
+it('takes an edit of the copies back only once when all workstations know not to do it again', async () => {
+  const { shop, update } = await oldShop(8);
+  await update(1);
+  for (const body of OVERDONE.copiesTwice) expect((await command(shop, 1, body)).status).toBeLessThan(300);
+  await update(2);
+  expect(await get(shop, 3, '/api/v2/jobs/J')).toMatchObject({ copies: 9 });
+  await update(3);
+  const again = () => command(shop, 1, { type: 'activity.undo', id: '7' });
+  await until('the newer rules', async () => (await again()).body.code === 'changedSince');
+  await sameEverywhere(shop);
 });
 
 /** Has the first one lead, and remove the third; resolves when the second has the key that follows. */

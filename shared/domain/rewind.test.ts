@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from './commands.ts';
 import { RECENT_JOBS } from './filing.ts';
+import { OVERDONE } from './testing/overdone.ts';
 import { job, Play, printer, spool } from './testing/play.ts';
 
 const G = 1_000;
@@ -235,6 +236,23 @@ describe('is not taken back', () => {
     const undone = lastOf(play);
     play.do({ ...start('B'), cleared: true }, finish('B'));
     expect(play.refusal(undo(play, undone))).toMatchObject({ code: 'changedSince' });
+  });
+
+  it.each([
+    ['a copy that was given up, from a job that would have none', OVERDONE.noCopies, 'job'],
+    ['a copy that was given up, to a job that has as many as there can be', OVERDONE.tooManyCopies, 'job'],
+    ['fewer copies, a second time', OVERDONE.copiesTwice, 'job'],
+    ['a weighing that would book more on a print than that is to take', OVERDONE.gramsBelowNothing, 'print'],
+    ['a start, from a print whose earlier spool has given grams since', OVERDONE.lessThanEarlier, 'print'],
+  ])('%s', (_what, log, kind) => {
+    const lastAnswer = (play: Play) => log.map((input) => play.pass(1_000).try(input)).at(-1);
+    expect(lastAnswer(new Play())).toMatchObject({ refusal: { code: 'changedSince', params: { kind } } });
+    expect(lastAnswer(new Play(8))).toMatchObject({ ok: true });
+  });
+
+  it('an edit of a number that earlier rules left, and that nobody could enter', () => {
+    const play = new Play(8).do(...OVERDONE.tooManyCopies, { type: 'job.edit', id: 'J', copies: 5 });
+    expect(play.refusal(undo(play))).toMatchObject({ code: 'notUndoable' });
   });
 
   it('another spool, once the one before was thrown away', () => {

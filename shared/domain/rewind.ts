@@ -10,10 +10,12 @@ import type { CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
 import type { Activity, Job, Print } from './model.ts';
 import { lastPrintOn, runningPrints } from './prints.ts';
+import { Copies } from './quantities.ts';
 import { discount, recount } from './tally.ts';
 import { edit, KINDS, refuse } from './rule.ts';
 import { moveSpool } from './spools.ts';
 import type { Id } from './text.ts';
+import { weighedMg } from './weighed.ts';
 
 /** How a record is read that may not be there. */
 type Read = (table: Told, id: Id) => object | undefined;
@@ -101,11 +103,23 @@ function jobAgain(draft: Draft, job: Job, changes: readonly ActivityChange[], me
   const change = changes.find(({ table }) => table === 'jobs');
   const again = change === undefined ? job : jobBefore(job, change, meta.at);
   if (again === null) return refuse({ code: 'over', params: { job: job.id } });
+  // They may have been edited since. The rules before version 9 forgot that there can be too few of them, and too many.
+  if (meta.version > 8 && again.copies !== job.copies && !Copies.safeParse(again.copies).success)
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job, meta.version) };
   discount(draft, before);
   for (const each of changes) putBack(draft, each, job, meta);
+  const overdrawn = meta.version > 8 ? changes.find((each) => isOverdrawn(draft, each)) : undefined;
+  if (overdrawn !== undefined)
+    return refuse({ code: 'changedSince', params: { kind: 'print', id: overdrawn.id } });
   putSpoolsBack(draft, changes, meta);
   return recount(draft, again, before, meta.version);
+}
+
+/** Whether it is of a print that has now taken less in all than from its earlier spools. The rules before version 9 left it so. */
+function isOverdrawn(draft: Draft, { table, id }: ActivityChange): boolean {
+  const print = table === 'prints' ? draft.get('prints', id) : undefined;
+  return print !== undefined && weighedMg(print) < 0;
 }
 
 /** The job without what was changed; null where it was cancelled since, or became over otherwise. */

@@ -4,12 +4,12 @@
  */
 import { type ActivityChange, field, leftAs, same } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
-import { Commands, type CommandType } from './commands.ts';
+import { type CommandBody, Commands, type CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
 import { editFilament } from './filaments.ts';
 import { editJob } from './jobs.ts';
 import type { Activity, Job, Print, Printer } from './model.ts';
-import { rebook, weighedMg } from './weighed.ts';
+import { plannedNow, rebook, weighedMg } from './weighed.ts';
 import { editPrinter } from './printers.ts';
 import { isOfAnEnd, isOfPrints, rewind } from './rewind.ts';
 import { accept, edit, KINDS, refuse, type Rule } from './rule.ts';
@@ -65,14 +65,23 @@ export const undoActivity: Rule<'activity.undo'> = (draft, { id }, meta) => {
   const done = firstDone(activity, filed);
   if ((SINCE.get(done) ?? Infinity) > meta.version)
     return refuse({ code: 'notUndoable', params: { activity: id } });
+  if (isOfPrints(done)) return rewind(draft, activity, meta) ?? accept(id);
   // An edit of the copies may have ended a job; the rules before version 4 could not take that back.
-  const isRewound = isOfPrints(done) || (meta.version > 3 && isOfAnEnd(activity));
-  const refusal = isRewound ? rewind(draft, activity, meta) : takeBackAll(draft, activity, meta);
-  return refusal ?? accept(id);
+  if (meta.version > 3 && isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
+  return takeBackAll(draft, activity, meta) ?? accept(id);
 };
 
+/** `rewind` moves copies by their difference: the rules before version 9 did that as often as they were asked. */
+function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null {
+  const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
+  const job = edited && draft.get('jobs', edited.id);
+  if (meta.version > 8 && job !== undefined && job.copies !== edited?.after?.copies)
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
+  return rewind(draft, activity, meta);
+}
+
 /** Null: all of it went back. */
-function takeBackAll(draft: Draft, { changes }: Activity, meta: Meta): Answer | null {
+function takeBackAll(draft: Draft, { id, changes }: Activity, meta: Meta): Answer | null {
   // What a scale told of a print may be another spool's by now, or was said to be less.
   const [spool, print] = (['spools', 'prints'] as const).map((of) =>
     changes.find(({ table }) => table === of),
@@ -81,7 +90,7 @@ function takeBackAll(draft: Draft, { changes }: Activity, meta: Meta): Answer | 
   if (spool && running && (running.spool !== spool.id || weighedMg(running) < bookedBy(print)))
     return refuse({ code: 'changedSince', params: { kind: 'print', id: running.id } });
   for (const change of changes) {
-    const refusal = takeBack(draft, change, meta);
+    const refusal = takeBack(draft, id, change, meta);
     if (refusal !== null) return refusal;
   }
   return null;
@@ -91,49 +100,57 @@ function takeBackAll(draft: Draft, { changes }: Activity, meta: Meta): Answer | 
 const bookedBy = ({ before, after }: ActivityChange) =>
   Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
 
-function takeBack(draft: Draft, change: ActivityChange, meta: Meta): Answer | null {
+function takeBack(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): Answer | null {
   const { table, id, before, after } = change;
   if (before === null || after === null) return null;
   const now = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
   if (now === undefined || leftAs(change).some(([name, value]) => !same(field(now, name), value)))
     return refuse({ code: 'changedSince', params: { kind: KINDS[table], id } });
-  const answer = inverse(draft, change, before, meta);
+  const answer = inverse(draft, activity, change, before, meta);
   return answer.ok ? null : answer;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The fields among `before` that a command of this type takes. */
-function bodyFor(type: CommandType, id: string, before: Fields) {
-  // What was in a record is what the schema of its command lets in.
-  return Commands[type].parse({ ...before, id });
-}
-
-function inverse(draft: Draft, { table, id }: ActivityChange, before: Fields, meta: Meta): Answer {
+function inverse(
+  draft: Draft,
+  activity: Id,
+  { table, id }: ActivityChange,
+  before: Fields,
+  meta: Meta,
+): Answer {
+  /** Goes by the rule of a command, with the fields among `before` that it takes. */
+  const byHand = <T extends CommandType>(type: T, rule: Rule<T>): Answer => {
+    // Earlier rules left numbers in records that no command takes. The schema is of that type; the compiler cannot see that.
+    const body = Commands[type].safeParse({ ...before, id }).data as CommandBody<T> | undefined;
+    return body === undefined
+      ? refuse({ code: 'notUndoable', params: { activity } })
+      : rule(draft, body, meta);
+  };
   switch (table) {
     case 'filaments':
-      return editFilament(draft, bodyFor('filament.edit', id, before) as never, meta);
+      return byHand('filament.edit', editFilament);
     case 'printers': {
       const { state } = before as Partial<Printer>;
       // It was cleared since, with a start. The rules before version 4 forgot that.
       if (state === 'plate' && meta.version > 3 && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
-      return editPrinter(draft, bodyFor('printer.edit', id, before) as never, meta);
+      return byHand('printer.edit', editPrinter);
     }
     case 'spools':
-      if ('remainingMg' in before) return setWeight(draft, bodyFor('spool.weigh', id, before) as never);
+      if ('remainingMg' in before) return byHand('spool.weigh', setWeight);
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
         return moveSpool(draft, { id, printer, slot, location }, meta);
       }
-      return editSpool(draft, bodyFor('spool.edit', id, before) as never, meta);
+      return byHand('spool.edit', editSpool);
     case 'jobs': {
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
       // A due date takes the job's place along, which had been changed by itself. The rules before version 4 forgot that.
       const place = meta.version > 3 ? draft.get('jobs', id)?.orderDueAt : undefined;
-      const answer = editJob(draft, bodyFor('job.edit', id, before) as never, meta);
+      const answer = byHand('job.edit', editJob);
       const now = draft.get('jobs', id);
       if (!answer.ok || now === undefined) return answer;
       const places = held !== undefined || rank !== undefined || orderDueAt !== undefined;
@@ -148,7 +165,11 @@ function inverse(draft: Draft, { table, id }: ActivityChange, before: Fields, me
       const print = draft.get('prints', id);
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
-      rebook(draft, print, (before as Partial<Print>).usedMg ?? print.usedMg);
+      const { usedMg = print.usedMg } = before as Partial<Print>;
+      // It may be planned with less by now. The rules before version 9 left it promised less than nothing.
+      if (meta.version > 8 && usedMg - print.usedMg > plannedNow(draft, print))
+        return refuse({ code: 'changedSince', params: { kind: 'print', id } });
+      rebook(draft, print, usedMg);
       return accept(id);
     }
   }

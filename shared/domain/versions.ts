@@ -12,6 +12,7 @@
  * | 6 | no field: nothing more is promised of a job's retired spool (`jobs.ts`, `prints.ts`), and taking back leaves no grams booked on the wrong spool (`booked-since.ts`) |
  * | 7 | no field, and commands do the same: what is promised is counted anew, once (`raise.ts`) |
  * | 8 | no field: a new authority says how many removals it knows of (`electron/membership/succession.ts`) |
+ * | 9 | no field: taking back moves copies once and within their bounds, and leaves no print with less than no grams (`undo.ts`, `rewind.ts`) |
  */
 import type { Entities, Job, TableName } from './model.ts';
 import { SHAPES } from './shapes.ts';
@@ -19,7 +20,7 @@ import { SHAPES } from './shapes.ts';
 /** The rules that a shop begins with until all its workstations know newer ones. */
 export const FIRST_VERSION = 2;
 /** The newest rules that this program knows. */
-export const RULES_VERSION = 8;
+export const RULES_VERSION = 9;
 
 /** What a row is given where it lacks a field. A function sees the fields that were there from the start. */
 type Added<E> = { readonly [F in keyof E]?: E[F] | ((row: E) => E[F]) };

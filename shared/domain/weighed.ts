@@ -40,5 +40,6 @@ export function rebook(draft: Draft, print: Print, usedMg: number): void {
   draft.put('prints', { ...print, usedMg, plannedMg: plannedNow(draft, print) - moreMg });
 }
 
-const plannedNow = (draft: Draft, { plannedMg, job }: Print) =>
+/** What a running print is still promised from its spool. */
+export const plannedNow = (draft: Draft, { plannedMg, job }: Print) =>
   plannedMg ?? draft.get('jobs', job)?.weightMg ?? 0;

@@ -14,6 +14,8 @@ const MAX_ADDRESSES = 8;
 const Id = z.string().min(1).max(64);
 /** For people. */
 export const Name = requiredLine(80);
+/** A founder's is as its cluster file has it, and has to come out of a snapshot as it went in. */
+const KeptName = z.string().min(1).max(80);
 const Fingerprint = z.string().min(16).max(64);
 const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
 const Addresses = z.array(Address).max(MAX_ADDRESSES).readonly();
@@ -31,7 +33,7 @@ export type Departure = z.output<typeof Departure>;
 export const MemberRow = z
   .strictObject({
     id: Id,
-    name: Name,
+    name: KeptName,
     /** SHA-256 of its public key (SPKI), base64url. */
     key: Fingerprint,
     /** Where it listens for links, likeliest first. */
@@ -51,7 +53,7 @@ export type MemberRow = z.output<typeof MemberRow>;
 
 /** An id that never lives again. */
 export const Tombstone = z
-  .strictObject({ id: Id, name: Name, key: Fingerprint, why: Departure, at: Age })
+  .strictObject({ id: Id, name: KeptName, key: Fingerprint, why: Departure, at: Age })
   .readonly();
 export type Tombstone = z.output<typeof Tombstone>;
 
