@@ -1,6 +1,7 @@
 /** Who this computer will be once a shop lets it in: drawn once, so that trying again is no second workstation. */
 import { selfSigned } from './membership/identity/authority.ts';
 import { fingerprintOf } from './membership/identity/fingerprint.ts';
+import { MAX_CHAIN } from './membership/identity/judge.ts';
 import type { AuthorityKey, KeyStore } from './membership/identity/key-store.ts';
 import { createKeyPair } from './membership/identity/keys.ts';
 import type { Grant } from './membership/joining/protocol.ts';
@@ -34,7 +35,7 @@ export async function keepGrant(
 ): Promise<void> {
   const { leaf, chain, authorityKey } = grant;
   const boot = { counter: 0, nonce: 'never started' };
-  await store.writeNode({ node, key: privateKey, leaf, chain, boot });
+  await store.writeNode({ node, key: privateKey, leaf, chain: chain.slice(-MAX_CHAIN), boot });
   const authority: AuthorityKey = { generation: authorityKey.generation, privateKey: authorityKey.key };
   await store.writeAuthority(authority);
 }

@@ -28,7 +28,7 @@ const NodeFile = z.strictObject({
   key: Base64,
   /** Its certificate: DER, base64. */
   leaf: Base64,
-  /** The authorities known when the leaf was signed, oldest first: DER, base64. */
+  /** The newest authorities known when the leaf was signed, oldest first: DER, base64. */
   chain: z.array(Base64).min(1).max(MAX_CHAIN).readonly(),
   boot: Boot,
 });

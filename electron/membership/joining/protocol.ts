@@ -156,7 +156,7 @@ export function read(value: unknown): Read {
   return frame.success ? { ok: true, frame: frame.data } : { ok: false, code: 'malformed' };
 }
 
-/** Null for what is too large to be handed over: no shop within its bounds is. */
+/** Null for what is too large to be handed over: a shop is once some 180 workstations have gone from it. */
 export function splitGrant(grant: Grant): Part[] | null {
   const bytes = Buffer.from(JSON.stringify(grant), 'utf8');
   const of = Math.ceil(bytes.length / PART_BYTES);
