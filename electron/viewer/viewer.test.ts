@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createSolo } from '../testing/solo.ts';
 import type { Solo } from '../testing/solo.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
-import type { Push, Reply } from '../../shared/contract/protocol.ts';
+import type { Page, Push, Reply } from '../../shared/contract/protocol.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import { MAX_UNSENT_BYTES } from './stream.ts';
@@ -314,6 +314,25 @@ describe('a viewer', () => {
     expect(await until((message) => 'id' in message && message.id === 6)).toMatchObject({
       error: { code: 'badRequest' },
     });
+  });
+
+  it('gets fewer records on a page where they are large, and never more than it may leave unsent', async () => {
+    const solo = createSolo();
+    const reels = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 1, remainingMg: 1 };
+    for (let n = 0; n < 20; n += 1)
+      await solo.execute({ type: 'spool.create', ...reels, count: 100, note: 'n'.repeat(500) });
+    const { hello, viewer, until } = open(solo);
+    hello();
+    const ids: number[] = [];
+    for (let id = 1, before: number | null = 20; before !== null; id += 1) {
+      viewer.receive({ id, request: 'page', params: { archive: 'activity', before, limit: 20 } });
+      const reply = await until((message) => 'id' in message && message.id === id);
+      expect(JSON.stringify(reply).length).toBeLessThan(MAX_UNSENT_BYTES);
+      const { records, next } = (reply as Readonly<{ result: Page }>).result;
+      ids.push(...records.map((record) => Number(record.id)));
+      before = next;
+    }
+    expect(ids).toEqual(Array.from({ length: 20 }, (_, n) => 20 - n));
   });
 
   it('reads one record, with all that was acknowledged before or as it is there now', async () => {

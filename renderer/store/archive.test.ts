@@ -1,10 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
+import type { Params } from '../../shared/contract/protocol.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
 import type { Job } from '../../shared/domain/model.ts';
 import { aJob } from '../testing/records.ts';
 import { openArchive } from './archive.ts';
-import { readAll } from './reader.ts';
+import { createReader, readAll } from './reader.ts';
 import type { Reader } from './reader.ts';
 import type { Replica } from './replica.ts';
 
@@ -97,4 +98,17 @@ it('can be read as a whole, and given up on the way', async () => {
   const { reader } = archiveOf(8);
   expect(await readAll(reader, 'jobs')).toHaveLength(8);
   expect(await readAll(reader, 'jobs', () => false)).toHaveLength(3);
+});
+
+it('a page is whole also where the workstation answers with fewer records at a time', async () => {
+  const inThrees = archiveOf(10).reader;
+  const request = (_name: string, { archive, before }: Params<'page'>) => inThrees.page(archive, before);
+  const { page } = createReader({ request: request as never });
+  const newest = await page('jobs', null, 6);
+  expect(newest.records.map(({ id }) => id)).toEqual(['J-10', 'J-9', 'J-8', 'J-7', 'J-6', 'J-5']);
+  expect(await page('jobs', newest.next, 6)).toMatchObject({
+    records: { length: 4 },
+    next: null,
+    length: 10,
+  });
 });

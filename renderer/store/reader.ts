@@ -5,7 +5,10 @@ import type { ArchiveName } from '../../shared/domain/model.ts';
 import type { Transport } from '../net/transport.ts';
 
 export type Reader = Readonly<{
-  /** Rejects with `RequestFailure`. @param before as the page before said; null for the newest */
+  /**
+   * So many records, or all that there are. Rejects with `RequestFailure`.
+   * @param before as the page before said; null for the newest
+   */
   page: <A extends ArchiveName>(archive: A, before: number | null, limit?: number) => Promise<Page<A>>;
 }>;
 
@@ -21,12 +24,17 @@ export type Searcher = Readonly<{
 const USUAL = 100;
 
 export function createReader(transport: Pick<Transport, 'request'>): Reader & Searcher {
+  const page = async (archive: ArchiveName, before: number | null, limit = USUAL): Promise<Page> => {
+    const first = await transport.request('page', { archive, before, limit });
+    const lacking = limit - first.records.length;
+    // Large records come in several answers.
+    if (lacking <= 0 || first.next === null || first.records.length === 0) return first;
+    const { records, next } = await page(archive, first.next, lacking);
+    return { records: [...first.records, ...records], next, length: first.length };
+  };
   return {
-    page: async <A extends ArchiveName>(archive: A, before: number | null, limit = USUAL) => {
-      const page = await transport.request('page', { archive, before, limit });
-      // The workstation answers with records of the archive that it was asked for.
-      return page as Page<A>;
-    },
+    // The workstation answers with records of the archive that it was asked for.
+    page: page as Reader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
   };
 }

@@ -70,6 +70,7 @@ export const Requests = {
   /**
    * Records of an archive, the newest first: those in front of position `before`, or (null) the last ones. What comes in
    * meanwhile is told by nothing but its consequences: whoever shows the newest asks again when `changes` arrive.
+   * Where records are large a page has fewer than `limit`; `next` tells whether there are more.
    */
   page: z.object({
     archive: z.enum(ARCHIVES),
