@@ -35,6 +35,7 @@ export async function keepGrant(
 ): Promise<void> {
   const { leaf, chain, authorityKey } = grant;
   const boot = { counter: 0, nonce: 'never started' };
+  // Each departure adds an authority, and the store takes only so many. Links go by the roster's.
   await store.writeNode({ node, key: privateKey, leaf, chain: chain.slice(-MAX_CHAIN), boot });
   const authority: AuthorityKey = { generation: authorityKey.generation, privateKey: authorityKey.key };
   await store.writeAuthority(authority);
