@@ -7,8 +7,11 @@ import type { Log } from './log.ts';
 import { ownTurn } from './turns.ts';
 import type { ViewerPort } from './viewer.ts';
 
-/** Rows of one state push: about 150 KB of JSON, about a millisecond to write out. */
-const SLICE_ROWS = 500;
+/**
+ * A state push ends with the record that makes it so long, in characters: some 400 rows, and a millisecond to write out. At
+ * three bytes each that stays within what lies between `WAIT_AT_BYTES` and `MAX_UNSENT_BYTES`.
+ */
+const SLICE_LENGTH = 128 * 1024;
 /** A viewer with more unsent than this is cut off until it subscribes anew. */
 export const MAX_UNSENT_BYTES = 1024 * 1024;
 /** While the state or pages of archives are on their way, a viewer with more unsent than this is waited for. */
@@ -97,14 +100,18 @@ type Snapshot = readonly Readonly<{ table: Change['table']; entities: readonly {
 
 function* cutUp(tables: Snapshot): Generator<Slice> {
   let rows: Change[] = [];
+  let characters = 0;
   for (const { table, entities } of tables) {
     for (const entity of entities) {
-      if (rows.length === SLICE_ROWS) {
+      if (characters >= SLICE_LENGTH) {
         yield { rows, done: false };
         rows = [];
+        characters = 0;
       }
       // Table and entity belong together as in `Shop`, which a loop over tables cannot say in types.
-      rows.push({ table, id: entity.id, entity } as Change);
+      const row = { table, id: entity.id, entity } as Change;
+      rows.push(row);
+      characters += JSON.stringify(row).length;
     }
   }
   yield { rows, done: true };

@@ -5,7 +5,7 @@ import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Page, Push, Reply } from '../../shared/contract/protocol.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import { TABLES } from '../../shared/domain/model.ts';
-import { MAX_UNSENT_BYTES } from './stream.ts';
+import { MAX_UNSENT_BYTES, WAIT_AT_BYTES } from './stream.ts';
 import { createViewer, NO_ID } from './viewer.ts';
 
 type Message = Push | Reply;
@@ -172,6 +172,21 @@ describe('a viewer', () => {
     expect(pushes().filter(({ push }) => push === 'state')).toHaveLength(1);
     setUnsent(0);
     await until(isDone);
+    expect(mirror(pushes()).tables).toEqual(stateOf(solo));
+  });
+
+  it('is sent no slice that puts it behind, however long the records are', async () => {
+    const solo = createSolo();
+    const [name, note] = ['漢'.repeat(80), '漢'.repeat(500)];
+    for (let n = 0; n < 600; n += 1) {
+      await solo.execute({ type: 'printer.create', id: `P${n}`, maker: name, model: name, note });
+    }
+    const { hello, subscribe, until, pushes } = open(solo);
+    hello();
+    subscribe();
+    await until(isDone);
+    const longest = Math.max(...pushes().map((push) => Buffer.byteLength(JSON.stringify(push))));
+    expect(WAIT_AT_BYTES + longest).toBeLessThan(MAX_UNSENT_BYTES);
     expect(mirror(pushes()).tables).toEqual(stateOf(solo));
   });
 
