@@ -10,7 +10,7 @@ import type { Proposals } from './proposals.ts';
 import { Reads } from './reads.ts';
 import type { Outcome } from './sessions.ts';
 import { type By, Submissions } from './submissions.ts';
-import { FORWARD_WRITES, type Forwarded, runOf, type WireMessage } from './wire.ts';
+import { type Forwarded, inMessages, runOf, type WireMessage } from './wire.ts';
 
 export type OutboxOptions = Readonly<{
   id: NodeId;
@@ -162,18 +162,3 @@ export class Outbox {
 }
 
 const shortened = (write: Forwarded): Forwarded => ({ ...write, command: short(write.command) });
-
-/** So many at once as surely fit into one message; a batch, which may fill one, goes by itself. */
-function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {
-  let writes: Forwarded[] = [];
-  for (const write of due) {
-    const alone = write.command.type === 'batch';
-    if (writes.length > 0 && (alone || writes.length === FORWARD_WRITES)) {
-      yield writes;
-      writes = [];
-    }
-    if (alone) yield [write];
-    else writes.push(write);
-  }
-  if (writes.length > 0) yield writes;
-}

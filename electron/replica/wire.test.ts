@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../links/frames.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { lean } from '../../shared/domain/lean.ts';
-import { FORWARD_WRITES, parseWire, refusalOf } from './wire.ts';
+import { FORWARD_WRITES, inMessages, parseWire, refusalOf } from './wire.ts';
 
 const type = fc.constantFrom('raft', 'open', 'forward', 'refused', 'status', 'other');
 const nearly = fc.record(
@@ -87,5 +87,20 @@ describe('what comes over a link', () => {
     expect(parseWire(message)).toEqual(message);
     expect(encodeFrame(message).length).toBeLessThan(1024 * 1024);
     expect(parseWire({ ...message, writes: Array.from({ length: 129 }, () => write) })).toBeNull();
+  });
+
+  it.each([0, 32, 33, 60, 200])('does so with cancelled jobs that name %i prints each', (prints) => {
+    const id = '漢'.repeat(64);
+    const used = Array.from({ length: prints }, () => ({ print: id, usedMg: 1_000_000 }));
+    const command = { type: 'job.cancel' as const, id, used };
+    const due = Array.from({ length: 200 }, (_, n) => ({
+      ...{ seq: n + 1, attempt: 1, low: 1 },
+      ...{ key: id, operator: '漢'.repeat(80), command },
+    }));
+    const messages = [...inMessages(due)];
+    expect(messages.flat()).toEqual(due);
+    for (const writes of messages) {
+      expect(encodeFrame({ type: 'forward', session: id, writes }).length).toBeLessThan(1024 * 1024);
+    }
   });
 });

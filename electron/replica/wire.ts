@@ -29,6 +29,28 @@ export const FORWARD_WRITES = 96;
 /** As many are taken: earlier versions, whose commands were shorter, send them. */
 const TAKEN_WRITES = 128;
 
+/** A cancelled job may name 200 prints; with so many it is still shorter than the longest new job. */
+const SHORT_PRINTS = 32;
+
+/** Whether `FORWARD_WRITES` of its kind might not fit into a frame. */
+const isLong = (command: LogInput): boolean =>
+  command.type === 'batch' || (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
+
+/** The writes in their order, so many at once as surely fit into one message; a long one goes by itself. */
+export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {
+  let writes: Forwarded[] = [];
+  for (const write of due) {
+    const alone = isLong(write.command);
+    if (writes.length > 0 && (alone || writes.length === FORWARD_WRITES)) {
+      yield writes;
+      writes = [];
+    }
+    if (alone) yield [write];
+    else writes.push(write);
+  }
+  if (writes.length > 0) yield writes;
+}
+
 /** As many are told to whoever connects. */
 export const TOLD_CHECKPOINTS = 16;
 
