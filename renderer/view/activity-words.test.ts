@@ -158,6 +158,14 @@ describe('what was done', () => {
     );
   });
 
+  it('names by its entry what lies far back in a row of undos', () => {
+    const undone = ALL.find(({ undoes }) => undoes === '27')!;
+    const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
+    expect(activityWords(ENGLISH, link('100000'), link)).toMatch(
+      /^Ada took back “took back “took back entry 99997: [^“”]+””$/,
+    );
+  });
+
   it('names the job of a further copy, and priorities and states as screens do', () => {
     const more = filed([
       ...shop,

@@ -54,7 +54,15 @@ export function deedParts(words: Words, activity: Activity, original = UNKNOWN):
 }
 
 /** How it is told: in which words, and how a printer is named. */
-type Telling = Readonly<{ words: Words; printer: (id: string) => string; original: Original }>;
+type Telling = Readonly<{
+  words: Words;
+  printer: (id: string) => string;
+  original: Original;
+  /** Within how many others it is quoted. */
+  depth?: number;
+}>;
+/** An undo of an undo is told by what both took back; nobody could read more quotations in one another. */
+const MAX_DEPTH = 2;
 type Deed = (telling: Telling, activity: Activity) => string;
 
 function deed(telling: Telling, activity: Activity): string {
@@ -240,12 +248,13 @@ const DEEDS: Readonly<Record<string, Deed>> = {
   'job.cancel': ended('cancelled'),
   'activity.undo': (telling, activity) => {
     const { t } = telling.words;
-    const original = telling.original(activity.undoes ?? '');
+    const { depth = 0 } = telling;
+    const original = depth < MAX_DEPTH ? telling.original(activity.undoes ?? '') : undefined;
     return original === undefined
       ? t('activity.deeds.undone', {
           id: activity.undoes ?? '',
           changes: changes(telling, { ...activity, changes: gistOf(activity.changes) }),
         })
-      : t('activity.deeds.tookBack', { deed: deed(telling, original) });
+      : t('activity.deeds.tookBack', { deed: deed({ ...telling, depth: depth + 1 }, original) });
   },
 };
