@@ -9,9 +9,11 @@ import { WallScreen } from '../screens/printers/wall-screen.tsx';
 import { SettingsScreen } from '../screens/settings/settings-screen.tsx';
 import { ShopScreen } from '../screens/shop/shop-screen.tsx';
 import { CommanderContext } from '../store/commander-context.ts';
+import { closeDialog } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 import type { TellingManager } from '../store/telling-members.ts';
 import { ManagerContext } from '../store/manager-context.ts';
+import { closeOverlay } from '../store/overlay.ts';
 import { type Desktop, DesktopContext } from '../store/desktop.ts';
 import { type Files, FilesContext } from '../store/files.ts';
 import { type Reader, ReaderContext, type Searcher } from '../store/reader.ts';
@@ -19,12 +21,13 @@ import { useReplica } from '../store/replica.ts';
 import type { TellingCommander } from '../store/telling.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
+import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
 import { useFocusKeeper } from './focus-keeper.ts';
 import { JoinLink } from './join-link.tsx';
 import { JoinRequests } from './join-requests.tsx';
 import { Overlays } from './overlays.tsx';
 import { usePageFocus } from './page-focus.ts';
-import { addressOf, useRoute, useWall } from './route.ts';
+import { addressOf, useAddress, useRoute, useWall } from './route.ts';
 import type { Screen } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
@@ -50,6 +53,7 @@ type AppProps = Readonly<{
 /** The whole console. */
 export function App({ commander, manager, reader, files, desktop }: AppProps) {
   const lobby = useReplica(({ health }) => health?.lobby ?? null);
+  const address = useAddress();
   useFocusKeeper();
   return (
     <CommanderContext value={commander}>
@@ -57,7 +61,9 @@ export function App({ commander, manager, reader, files, desktop }: AppProps) {
         <ReaderContext value={reader}>
           <FilesContext value={files}>
             <DesktopContext value={desktop}>
-              {lobby === null ? <Place /> : <LobbyPage lobby={lobby} />}
+              <PageBoundary address={address}>
+                {lobby === null ? <Place /> : <LobbyPage lobby={lobby} />}
+              </PageBoundary>
             </DesktopContext>
           </FilesContext>
         </ReaderContext>
@@ -73,8 +79,12 @@ function Place() {
     <>
       {group === undefined ? <Console /> : <WallScreen group={group} banner={<Banner />} />}
       <Toasts />
-      <Dialogs />
-      <Overlays />
+      <DialogBoundary onClose={closeDialog}>
+        <Dialogs />
+      </DialogBoundary>
+      <DialogBoundary onClose={closeOverlay}>
+        <Overlays />
+      </DialogBoundary>
     </>
   );
 }
@@ -105,7 +115,9 @@ function Console() {
           <JoinLink />
           <Announcements />
           <main ref={main} tabIndex={-1}>
-            <Shown screen={screen} />
+            <PageBoundary address={addressOf(screen, item)}>
+              <Shown screen={screen} />
+            </PageBoundary>
           </main>
         </div>
       </div>

@@ -20,6 +20,10 @@ export const shell: Translation<typeof english> = {
   free: '{{number}} frei',
   health: 'Zustand der Werkstatt: {{short}}',
   readingRecords: 'Die Daten der Werkstatt werden gelesen.',
+  broken: {
+    title: 'Das lässt sich nicht anzeigen',
+    text: 'Das ist ein Fehler in PrintRaft. Die Daten der Werkstatt sind nicht betroffen, und nichts Gespeichertes ist verloren.',
+  },
   banner: {
     label: 'Hinweis',
     shown: 'Gezeigt ist, was um <moment/> bekannt war, vor <since/>.',

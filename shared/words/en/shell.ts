@@ -19,6 +19,11 @@ export const shell = {
   free: '{{number}} free',
   health: 'Shop health: {{short}}',
   readingRecords: 'Reading the shop’s records.',
+  /** In the place of what a fault of the program keeps from being drawn. */
+  broken: {
+    title: 'This cannot be shown',
+    text: 'That is a fault in PrintRaft. The shop’s records are not affected, and nothing that was saved is lost.',
+  },
   banner: {
     label: 'Notice',
     shown: 'Shown is what was known at <moment/>, <since/> ago.',

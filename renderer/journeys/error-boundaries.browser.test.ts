@@ -1,0 +1,74 @@
+/** What cannot be drawn. Needs a hand between page and workstation, which the window of an app does not give. */
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { startBrowserJourney } from '../testing/journey.ts';
+import { says } from '../testing/pages.ts';
+
+const BROKEN = 'This cannot be shown';
+
+const journey = startBrowserJourney([
+  { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'MK4S', note: '' },
+]);
+
+const heading = (page: Page, name: string) => page.getByRole('heading', { level: 1, name });
+const goTo = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name }).click();
+
+/** Loads the page anew, with printers that lack their slots until the result is called. */
+async function spoil(page: Page): Promise<() => void> {
+  let isSpoilt = true;
+  await page.routeWebSocket(/console$/, (socket) => {
+    socket.connectToServer().onMessage((message) => {
+      socket.send(isSpoilt ? message.toString().replaceAll('"loaded":', '"lost":') : message);
+    });
+  });
+  await page.reload();
+  return () => {
+    isSpoilt = false;
+  };
+}
+
+/** The cause is on the page's console, too. */
+function expectLogged(): void {
+  expect(journey().consoles.takeFaults().join()).toContain('console error');
+}
+
+describe('what cannot be drawn', () => {
+  it('says so in the place of its screen, and leaves the other screens', async () => {
+    const page = await journey().consoles.open(1);
+    const mend = await spoil(page);
+    await says(page.getByRole('main').getByRole('alert'), BROKEN);
+    await goTo(page, 'Shop');
+    await heading(page, 'Shop').waitFor();
+    await goTo(page, 'Printers');
+    await heading(page, BROKEN).waitFor();
+    mend();
+    await page.getByRole('button', { name: 'Reload' }).click();
+    await page.getByRole('article', { name: 'Printer P-1' }).waitFor();
+    expectLogged();
+  });
+
+  it('says so on the whole page where that is the wall', async () => {
+    const page = await journey().consoles.open(1);
+    await page.getByRole('link', { name: 'Wall' }).click();
+    await spoil(page);
+    await heading(page, BROKEN).waitFor();
+    await page.evaluate(() => (location.hash = '#/shop'));
+    await heading(page, 'Shop').waitFor();
+    expectLogged();
+  });
+
+  it('can be closed where it is a form, which a reload would open again', async () => {
+    const page = await journey().consoles.open(1);
+    await page.getByRole('button', { name: 'Add printer' }).click();
+    await page.evaluate(() => {
+      const kept = sessionStorage.getItem('printraft.desk') ?? '';
+      sessionStorage.setItem('printraft.desk', kept.replace('printer.create', 'spools.move'));
+    });
+    await page.reload();
+    await page.getByRole('dialog', { name: BROKEN }).getByRole('button', { name: 'Close' }).click();
+    await page.getByRole('button', { name: 'Add printer' }).click();
+    await page.getByRole('dialog', { name: 'Add printer' }).waitFor();
+    expectLogged();
+  });
+});
