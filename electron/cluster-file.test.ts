@@ -36,6 +36,11 @@ it.each([
   ['of an earlier format', { ...good, format: 1 }, /is of an earlier version .* lay the shop out anew/],
   ['without members', { ...good, members: [] }, /does not describe a shop at members: .*\.$/],
   ['with one id twice', { ...good, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
+  [
+    'with an id that no link carries',
+    { ...good, members: [member('😀'.repeat(33))] },
+    / at members\.0\.id: /,
+  ],
   ['with a control character in an id', { ...good, members: [member('a\n')] }, / at members\.0\.id: /],
   ['with port 0', { ...good, members: [{ ...member('a'), http: { host: 'h', port: 0 } }] }, / at members\.0/],
   ['with a field that nobody knows', { ...good, leader: 'a' }, /does not describe a shop: .*leader/],

@@ -10,8 +10,11 @@ const FORMAT = 2;
 const Id = z
   .string()
   .min(1)
-  .max(64)
-  .regex(/^\P{Cc}+$/u, 'must not contain control characters');
+  .regex(/^\P{Cc}+$/u, 'must not contain control characters')
+  .refine(
+    (id) => id.length <= 64 && id.isWellFormed(),
+    'must be well-formed Unicode of at most 64 UTF-16 units',
+  );
 const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
 
 const Member = z.strictObject({

@@ -47,6 +47,7 @@ describe('a frame', () => {
       { addresses: Array(9).fill({ host: 'a', port: 1 }) },
       { addresses: [{ host: 'a', port: 0 }] },
       { node: 'x'.repeat(65) },
+      { node: '😀'.repeat(33) },
       { node: '__proto__' },
       { type: 'other' },
     ])

@@ -61,7 +61,8 @@ const Hello = z.strictObject({
   type: z.literal('hello'),
   protocol: z.literal(PROTOCOL),
   version: z.literal(VERSION),
-  node: trimmed(Id),
+  /** Schemas count code points; configurations and links count UTF-16 units, and would refuse every change that names a longer one. */
+  node: trimmed(Id).refine((id) => id.length <= 64),
   name: Name,
   /** Where the newcomer listens for links. */
   addresses: Addresses,
