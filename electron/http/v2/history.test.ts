@@ -110,6 +110,16 @@ describe('the newest changes', () => {
     expect(history.next(12)).toBeNull();
   });
 
+  it('are put into words no further than they could be kept', async () => {
+    const history = new History(workstation, { changes: 10_000, bytes: 100_000 });
+    const toJSON = vi.fn(() => 'x'.repeat(30_000));
+    const entity = { ...job('J1'), toJSON };
+    const changes = Array.from({ length: 1_000 }, () => ({ table: 'jobs' as const, id: 'J1', entity }));
+    watcher.changes({ ...batch(10, 11), changes });
+    await vi.waitFor(() => expect(history.next(10)).toBe('gone'));
+    expect(toJSON).toHaveBeenCalledTimes(4);
+  });
+
   it('that change nothing count, too', () => {
     const history = new History(workstation, { changes: 10, bytes: 1e9 });
     for (let at = 10; at < 100; at += 1) put(at, at + 1, 0);

@@ -42,10 +42,11 @@ const AT_ONCE = 200;
 
 const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
 
-/** The JSON of a `ChangeBatch`, record by record. */
+/** The JSON of a `ChangeBatch`, record by record. @param most it breaks off once it is longer: nobody is handed such a frame (`#trim`) */
 function* inSteps(
   { from, to }: Kept,
   { changes, filings }: Done,
+  most: number,
   filed: (activity: Id) => unknown,
 ): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
@@ -53,6 +54,7 @@ function* inSteps(
     data += `,"${name}":[`;
     for (const [i, record] of list.entries()) {
       data += (i === 0 ? '' : ',') + JSON.stringify(typeof record === 'string' ? filed(record) : record);
+      if (data.length > most) return data;
       yield;
     }
     data += ']';
@@ -161,7 +163,7 @@ export class History {
     const { batch } = frame;
     if (batch === null) return;
     frame.batch = null;
-    const steps = inSteps(frame, batch, (id) => ({
+    const steps = inSteps(frame, batch, this.#limits.bytes, (id) => ({
       archive: 'activity',
       entity: this.#workstation.shop.archive.activity.get(id),
     }));
