@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, afterAll, expect, it, onTestFinished } from 'vitest';
 import { MISCOUNTED } from '../shared/domain/testing/miscounted.ts';
 import { OVERDONE } from '../shared/domain/testing/overdone.ts';
+import { spoolChange, spoolChanges, STARTED } from '../shared/domain/testing/spool-changes.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { unpackOlder } from './testing/older/unpack.ts';
 import { createShop, type ShopProcesses, startShop } from './testing/shop-processes.ts';
@@ -17,7 +18,7 @@ const WRITERS = 24;
 
 let place = '';
 /** The last program of each version of the rules. */
-const older = { 2: '', 3: '', 4: '', 5: '', 8: '' };
+const older = { 2: '', 3: '', 4: '', 5: '', 8: '', 9: '' };
 beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), 'printraft-older-'));
   older[2] = await unpackOlder(2, place);
@@ -25,6 +26,7 @@ beforeAll(async () => {
   older[4] = await unpackOlder(4, place);
   older[5] = await unpackOlder(5, place);
   older[8] = await unpackOlder(8, place);
+  older[9] = await unpackOlder(9, place);
 });
 afterAll(() => rm(place, { recursive: true, force: true }));
 
@@ -279,6 +281,19 @@ it('takes an edit of the copies back only once when all workstations know not to
   await update(3);
   const again = () => command(shop, 1, { type: 'activity.undo', id: '7' });
   await until('the newer rules', async () => (await again()).body.code === 'changedSince');
+  await sameEverywhere(shop);
+});
+
+it('bounds the changes of spool in a print only when all workstations do', async () => {
+  const { shop, update } = await oldShop(9);
+  await update(1);
+  await update(2);
+  for (const body of [...STARTED, ...spoolChanges(40)])
+    expect((await command(shop, 1, body)).status).toBeLessThan(300);
+  await update(3);
+  let nth = 40;
+  const again = () => command(shop, 1, spoolChange((nth += 1)));
+  await until('the newer rules', async () => (await again()).body.code === 'tooManySpoolChanges');
   await sameEverywhere(shop);
 });
 

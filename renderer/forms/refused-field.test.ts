@@ -89,6 +89,7 @@ const CASES: {
   over: [[job, { code: 'over', params: { job: 'J-1' } }, null]],
   running: [[job, { code: 'running', params: { job: 'J-1', field: 'weightMg' } }, 'weightMg']],
   tooFewCopies: [[job, { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } }, null]],
+  tooManySpoolChanges: [[job, { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } }, null]],
   noMaterial: [[job, { code: 'noMaterial', params: {} }, null]],
   slotTaken: [[job, { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } }, null]],
   noSuchSlot: [[job, { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } }, null]],

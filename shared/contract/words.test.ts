@@ -37,6 +37,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   over: { code: 'over', params: { job: 'J-1' } },
   running: { code: 'running', params: { job: 'J-1', field: 'weightMg' } },
   tooFewCopies: { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } },
+  tooManySpoolChanges: { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } },
   noMaterial: { code: 'noMaterial', params: {} },
   slotTaken: { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } },
   noSuchSlot: { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } },

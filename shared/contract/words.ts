@@ -55,6 +55,8 @@ const SENTENCES: { [C in RefusalCode]: (words: Words, params: Params<C>) => stri
   running: ({ t }, { job }) => t('refusals.running', { job }),
   tooFewCopies: ({ t, number }, { job, copies }) =>
     t('refusals.tooFewCopies', { job, copies: number(copies) }),
+  tooManySpoolChanges: ({ t, number }, { job, changes }) =>
+    t('refusals.tooManySpoolChanges', { job, changes: number(changes) }),
   noMaterial: ({ t }) => t('refusals.noMaterial'),
   slotTaken: ({ t }, { printer, slot, spool }) => t('refusals.slotTaken', { printer, slot, spool }),
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),

@@ -35,6 +35,8 @@ export type Refusal =
   /** While copies of it are being printed, this cannot change. */
   | Of<'running', { job: Id; field: string }>
   | Of<'tooFewCopies', { job: Id; copies: number }>
+  /** So many were made in this print already. */
+  | Of<'tooManySpoolChanges', { job: Id; changes: number }>
   /** A job names a spool or a material. */
   | Of<'noMaterial', Readonly<Record<string, never>>>
   | Of<'slotTaken', { printer: Id; slot: number; spool: Id }>

@@ -1,6 +1,8 @@
 /** Printing: what may start where, what becomes of plates and spools, and what is booked. */
 import { describe, expect, it } from 'vitest';
+import { MAX_SPOOL_CHANGES } from './prints.ts';
 import { job, Play, printer, spool } from './testing/play.ts';
+import { spoolChange, spoolChanges, STARTED } from './testing/spool-changes.ts';
 
 const G = 1_000;
 const shop = (more: object = {}) =>
@@ -403,4 +405,13 @@ it('a print does not go on from a spool that another printer prints from', () =>
     code: 'printing',
     params: { kind: 'spool', id: 'S2' },
   });
+});
+
+it('the spool of one print is changed only so often, and it can still be finished', () => {
+  const play = new Play().do(...STARTED, ...spoolChanges(MAX_SPOOL_CHANGES));
+  expect(play.refusal(spoolChange(MAX_SPOOL_CHANGES + 1))).toEqual({
+    code: 'tooManySpoolChanges',
+    params: { job: 'J', changes: 32 },
+  });
+  expect(play.try({ type: 'job.finish', id: 'J' })).toMatchObject({ ok: true });
 });

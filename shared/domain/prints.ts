@@ -154,6 +154,9 @@ function usedBy({ id }: Print, { used }: CommandBody<'job.cancel'>): number {
   return used.find(({ print }) => print === id)?.usedMg ?? 0;
 }
 
+/** In one print. Each change files all earlier ones, so their cost grows by the square: a thousand held every workstation for seconds. */
+export const MAX_SPOOL_CHANGES = 32;
+
 /** The spool ran out, or was the wrong one: the rest comes from another, which has to have it to spare. */
 export const changeSpool: Rule<'job.changeSpool'> = (draft, body, meta) => {
   const job = openJob(draft, body.id, ['Running'], 'Running');
@@ -169,6 +172,8 @@ export const changeSpool: Rule<'job.changeSpool'> = (draft, body, meta) => {
   // Somebody would have had to take it out there. The rules before version 5 forgot that.
   if (meta.version > 4 && to.printingMg > 0 && to.printer !== null && to.printer !== print.printer)
     return refuse({ code: 'printing', params: { kind: 'spool', id: to.id } });
+  if (meta.version > 9 && print.earlier.length >= MAX_SPOOL_CHANGES)
+    return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes: print.earlier.length } });
   const planned = plannedMg(print, job);
   const usedMg = body.usedMg ?? wholeMg(print, job);
   // Less than the scale told: whoever stands there knows better what is still to be printed.

@@ -67,7 +67,7 @@ describe('by the first rules', () => {
   });
 });
 
-describe.each([3, 4, 5, 8])('by the rules of version %i', (version) => {
+describe.each([3, 4, 5, 8, 9])('by the rules of version %i', (version) => {
   // Made by the last program that knew no newer ones: digests of what it answered and filed, and of its records in order.
   type Kept = Readonly<{ log: readonly CommandInput[]; done: string; rows: string }>;
   const path = new URL(`testing/rules-${version}.json`, import.meta.url);

@@ -13,6 +13,7 @@
  * | 7 | no field, and commands do the same: what is promised is counted anew, once (`raise.ts`) |
  * | 8 | no field: a new authority says how many removals it knows of (`electron/membership/succession.ts`) |
  * | 9 | no field: taking back moves copies once and within their bounds, and leaves no print with less than no grams (`undo.ts`, `rewind.ts`) |
+ * | 10 | no field: the spool of one print is changed 32 times at most (`prints.ts`) |
  */
 import type { Entities, Job, TableName } from './model.ts';
 import { SHAPES } from './shapes.ts';
@@ -20,7 +21,7 @@ import { SHAPES } from './shapes.ts';
 /** The rules that a shop begins with until all its workstations know newer ones. */
 export const FIRST_VERSION = 2;
 /** The newest rules that this program knows. */
-export const RULES_VERSION = 9;
+export const RULES_VERSION = 10;
 
 /** What a row is given where it lacks a field. A function sees the fields that were there from the start. */
 type Added<E> = { readonly [F in keyof E]?: E[F] | ((row: E) => E[F]) };

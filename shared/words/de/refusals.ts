@@ -24,6 +24,8 @@ export const refusals: Translation<typeof english> = {
   over: '{{job}} ist vorbei: nur Dateiname, Notiz und Kunde lassen sich noch ändern.',
   running: 'Das lässt sich nicht ändern, solange {{job}} gedruckt wird.',
   tooFewCopies: 'Von {{job}} sind {{copies}} Stück gedruckt oder im Druck: weniger geht nicht.',
+  tooManySpoolChanges:
+    'In diesem Druck von {{job}} wurde die Spule {{changes}}-mal gewechselt: mehr lässt sich nicht eintragen. Die Spulen bitte danach wiegen.',
   noMaterial: 'Bitte angeben, für welche Spule oder welches Material der Auftrag ist.',
   slotTaken: 'In Platz {{slot}} von {{printer}} steckt {{spool}}: erst herausnehmen.',
   noSuchSlot_one: '{{printer}} hat einen Spulenplatz.',

@@ -22,6 +22,8 @@ export const refusals = {
   over: '{{job}} is over: only its file name, note and customer can change.',
   running: 'This cannot change while copies of {{job}} are being printed.',
   tooFewCopies: '{{job}} has {{copies}} copies printed or printing: it cannot have fewer.',
+  tooManySpoolChanges:
+    'The spool was changed {{changes}} times in this print of {{job}}: more cannot be recorded. Weigh the spools when it is over.',
   noMaterial: 'Say which spool, or which material, the job is for.',
   slotTaken: 'Slot {{slot}} of {{printer}} holds {{spool}}: take that out first.',
   noSuchSlot_one: '{{printer}} has one slot.',
