@@ -238,6 +238,28 @@ describe('a viewer', () => {
     expect(await execute(7, 'key-00007')).toMatchObject({ error: { code: 'unavailable' } });
   });
 
+  it('is told the first of very many faults in a command', () => {
+    const { hello, viewer, replies } = open(createSolo());
+    hello();
+    const cancel = { type: 'job.cancel', id: 'J', used: Array<object>(200).fill({}) };
+    const command = { type: 'batch', commands: Array<object>(400).fill(cancel) };
+    viewer.receive({ id: 1, request: 'execute', params: { key: 'key-00001', command } });
+    expect(replies().at(-1)).toMatchObject({ id: 1, error: { code: 'badRequest' } });
+    expect(JSON.stringify(replies().at(-1))).toContain('command.commands.0.used.0.print: must be text');
+  });
+
+  it('is answered where reading its request throws, and the workstation goes on', () => {
+    const { hello, viewer, replies } = open(createSolo());
+    hello();
+    const params = {
+      get key(): string {
+        throw new RangeError('Maximum call stack size exceeded');
+      },
+    };
+    viewer.receive({ id: 1, request: 'execute', params });
+    expect(replies().at(-1)).toMatchObject({ id: 1, error: { code: 'internal' } });
+  });
+
   it('waits for a hundred answers at most', () => {
     const solo = { ...createSolo(), execute: () => new Promise<never>(() => undefined) };
     const { hello, viewer, replies } = open(solo);

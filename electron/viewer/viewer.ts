@@ -3,7 +3,7 @@
  * and pushes out, as `shared/contract/protocol.ts` says. The console's WebSocket and the app's IPC
  * both speak through this.
  */
-import type { z } from 'zod';
+import { z } from 'zod';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
@@ -11,6 +11,7 @@ import type { Failure, Push, Reply, RequestName, Results } from '../../shared/co
 import { MAX_CHANGE_BYTES } from '../../shared/contract/limits.ts';
 import { compiled, CompiledCommand } from '../../shared/domain/compiled.ts';
 import { batchBytes } from '../../shared/transfer/file.ts';
+import { abridged } from './abridged.ts';
 import { describe } from './describe.ts';
 import { failureOf } from './failures.ts';
 import { fileOf, planOf, type Saver } from './files.ts';
@@ -51,7 +52,7 @@ type Answered = Exclude<RequestName, 'hello' | 'subscribe'>;
 const compiledEnvelope = compiled(Envelope);
 /** What programs ask for thousands of times a second. */
 const COMPILED: Partial<Record<Answered, () => z.ZodType>> = {
-  execute: compiled(Requests.execute.extend({ command: CompiledCommand })),
+  execute: compiled(Requests.execute.extend({ command: z.preprocess(abridged, CompiledCommand) })),
   read: compiled(Requests.read),
 };
 
@@ -147,41 +148,50 @@ export function createViewer(workstation: Workstation, build: string, port: View
     else fail(id, 'badRequest', describe(parsed.error));
   };
 
+  const read = (message: unknown) => {
+    const envelope = compiledEnvelope().safeParse(message);
+    if (!envelope.success) {
+      fail(idOf(message), 'badRequest', describe(envelope.error));
+      return;
+    }
+    const { id, request, params } = envelope.data;
+    if (request === 'hello') {
+      const hello = Requests.hello.safeParse(params);
+      if (!hello.success) {
+        fail(id, 'badRequest', describe(hello.error));
+        return;
+      }
+      greeted = hello.data.protocol === PROTOCOL_VERSION;
+      succeed(id, { protocol: PROTOCOL_VERSION, build });
+      return;
+    }
+    if (!greeted) {
+      fail(id, 'badRequest', `request: must be hello with protocol ${PROTOCOL_VERSION} first`);
+      return;
+    }
+    if (request !== 'subscribe') {
+      take(id, request, params);
+      return;
+    }
+    const subscribe = Requests.subscribe.safeParse(params);
+    if (!subscribe.success) {
+      fail(id, 'badRequest', describe(subscribe.error));
+      return;
+    }
+    stopStream?.();
+    succeed(id, {});
+    stopStream = streamShop(workstation, port, log);
+  };
+
   return {
     receive(message) {
       if (closed) return;
-      const envelope = compiledEnvelope().safeParse(message);
-      if (!envelope.success) {
-        fail(idOf(message), 'badRequest', describe(envelope.error));
-        return;
+      try {
+        read(message);
+      } catch (error) {
+        log('A request of a console could not be read.', error);
+        fail(idOf(message), 'internal', failureOf(error).message);
       }
-      const { id, request, params } = envelope.data;
-      if (request === 'hello') {
-        const hello = Requests.hello.safeParse(params);
-        if (!hello.success) {
-          fail(id, 'badRequest', describe(hello.error));
-          return;
-        }
-        greeted = hello.data.protocol === PROTOCOL_VERSION;
-        succeed(id, { protocol: PROTOCOL_VERSION, build });
-        return;
-      }
-      if (!greeted) {
-        fail(id, 'badRequest', `request: must be hello with protocol ${PROTOCOL_VERSION} first`);
-        return;
-      }
-      if (request !== 'subscribe') {
-        take(id, request, params);
-        return;
-      }
-      const subscribe = Requests.subscribe.safeParse(params);
-      if (!subscribe.success) {
-        fail(id, 'badRequest', describe(subscribe.error));
-        return;
-      }
-      stopStream?.();
-      succeed(id, {});
-      stopStream = streamShop(workstation, port, log);
     },
     close() {
       closed = true;

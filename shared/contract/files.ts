@@ -67,8 +67,21 @@ export type ExportName = (typeof EXPORTS)[number];
 export const exportFileName = (what: ExportName | 'activity') =>
   what === 'everything' ? 'printraft.json' : `${what}.csv`;
 
-/** A table that the page itself made up, as `activity.csv`: its cells are text, and never more than that. */
-const rows = z.array(z.array(z.string()).min(1).max(20));
+const MAX_CELLS = 20;
+const isRow = (row: unknown) =>
+  Array.isArray(row) &&
+  row.length > 0 &&
+  row.length <= MAX_CELLS &&
+  row.every((cell) => typeof cell === 'string');
+
+/**
+ * A table that the page itself made up, as `activity.csv`: its cells are text, and never more than that. Not a schema of
+ * lists, which would take seconds to tell of each of 100,000 rows what is wrong with it.
+ */
+const rows = z.custom<string[][]>(
+  (table) => Array.isArray(table) && table.every(isRow),
+  `must be a list of rows of 1 to ${MAX_CELLS} texts`,
+);
 export const SaveParams = z.discriminatedUnion('what', [
   z.object({ what: z.enum(EXPORTS) }),
   z.object({ what: z.literal('activity'), rows }),

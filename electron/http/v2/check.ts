@@ -1,6 +1,7 @@
 /** Input at the door of `/api/v2`: what a schema lets through, or a 400 that says what is wrong, and where. */
 import type { z } from 'zod';
 import { line } from '../../../shared/domain/text.ts';
+import { abridged } from '../../viewer/abridged.ts';
 import { wordIssue } from '../../viewer/describe.ts';
 import { Refused } from '../refused.ts';
 
@@ -39,7 +40,7 @@ export function checkBody<S extends z.ZodType>(schema: S, body: unknown): z.outp
   const isObject = typeof body === 'object' && body !== null && !Array.isArray(body);
   if (!isObject && body !== undefined)
     throw misshapen('Body', [{ path: '', message: 'must be a JSON object' }]);
-  return check(schema, body ?? {}, 'Body');
+  return check(schema, abridged(body ?? {}), 'Body');
 }
 
 const KEY = /^[\x20-\x7e]{8,64}$/;

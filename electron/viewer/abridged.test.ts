@@ -1,0 +1,61 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { CommandSchema, MAX_BATCH, SingleSchema } from '../../shared/domain/commands.ts';
+import { commandLogs } from '../../shared/domain/testing/commands.ts';
+import { abridged, DEEPEST_LIST, LONGEST_LIST } from './abridged.ts';
+
+const many = (count: number, item: unknown): unknown[] => Array<unknown>(count).fill(item);
+const cancel = (used: unknown[]) => ({ type: 'job.cancel', id: 'J', used });
+const batch = (commands: readonly unknown[]) => ({ type: 'batch', commands });
+const USED = { print: 'P', usedMg: 1 };
+
+/** Every list that a JSON schema names: how long it may be, and within how many objects it lies. */
+function listsIn(schema: unknown, depth = 0): { most: number; depth: number }[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  const { type, maxItems = Infinity } = schema as { type?: unknown; maxItems?: number };
+  const within = Object.entries(schema).flatMap(([key, part]) =>
+    listsIn(part, key === 'properties' ? depth + 1 : key === 'items' ? Infinity : depth),
+  );
+  return type === 'array' ? [{ most: maxItems, depth }, ...within] : within;
+}
+
+describe('a command that is abridged', () => {
+  it('is read as it would have been, or refused', () => {
+    fc.assert(
+      fc.property(commandLogs, fc.array(fc.jsonValue(), { maxLength: 1 }), (log, strange) => {
+        for (const command of [...log, ...strange, batch([...log, ...strange, ...log])])
+          expect(CommandSchema.safeParse(abridged(command)).data).toEqual(
+            CommandSchema.safeParse(command).data,
+          );
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  it.each([
+    ['list', LONGEST_LIST, (count: number) => cancel(many(count, USED))],
+    ['batch', MAX_BATCH, (count: number) => batch(many(count, cancel([])))],
+  ])('keeps the longest %s, and a longer one stays too long', (_what, most, of) => {
+    expect(abridged(of(most))).toEqual(of(most));
+    expect(CommandSchema.safeParse(abridged(of(most * 9))).error?.issues).toMatchObject([
+      { code: 'too_big' },
+    ]);
+  });
+
+  it.each([
+    ['a list', cancel(many(600_000, {}))],
+    ['a deep list', { type: 'spool.create', filament: { product: { moreHexes: many(600_000, 0) } } }],
+    ['a batch', batch(many(900_000, 0))],
+    ['a batch of lists', batch(many(400, cancel(many(200, {}))))],
+  ])('has few faults where %s has very many', (_what, command) => {
+    expect(JSON.stringify(abridged(command)).length).toBeLessThan(1_000);
+    expect(CommandSchema.safeParse(abridged(command)).success).toBe(false);
+  });
+
+  it('has no list that may be longer, or lies too deep to be found', () => {
+    const lists = listsIn(z.toJSONSchema(SingleSchema, { io: 'input' }));
+    expect(Math.max(...lists.map(({ most }) => most))).toBe(LONGEST_LIST);
+    expect(Math.max(...lists.map(({ depth }) => depth))).toBe(DEEPEST_LIST);
+  });
+});
