@@ -57,6 +57,13 @@ async function connect(port = served.port) {
 }
 
 describe('the console over its WebSocket', () => {
+  it('is refused a request of very many values before that is parsed', async () => {
+    const console = await connect();
+    for (const mark of '+.') console.socket.send(mark + '['.repeat(60_000));
+    const { error } = await console.until(({ error }) => error !== undefined);
+    expect(error).toEqual({ code: 'badRequest', message: 'The request is too long.' });
+  });
+
   it('follows what others do over REST', async () => {
     const console = await connect();
     console.hello();

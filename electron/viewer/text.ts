@@ -1,4 +1,5 @@
 /** A viewer's session spoken as JSON text, one message a text or several parts: over WebSocket frames, over IPC. */
+import { hasTooManyValues } from '../../shared/contract/json-bounds.ts';
 import { longestOf, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 import { createGatherer } from '../../shared/contract/long-text.ts';
 import { Envelope } from '../../shared/contract/protocol.ts';
@@ -33,15 +34,19 @@ export function createTextViewer(
   const gather = createGatherer(MAX_LONG_TEXT_LENGTH);
   const refuse = (message: string) =>
     port.send(JSON.stringify({ id: NO_ID, error: { code: 'badRequest', message } }));
+  const take = (text: string) => {
+    const message = parse(text);
+    if (!message.ok) refuse('The frame must be JSON.');
+    else if (isTooLong(text, message.value)) refuse('The request is too long.');
+    else viewer.receive(message.value);
+  };
   return {
     receive(part) {
       const gathered = gather(part);
       if (gathered.kind === 'tooLong') refuse('The request is too long.');
       if (gathered.kind !== 'whole') return;
-      const message = parse(gathered.text);
-      if (!message.ok) refuse('The frame must be JSON.');
-      else if (isTooLong(gathered.text, message.value)) refuse('The request is too long.');
-      else viewer.receive(message.value);
+      if (hasTooManyValues(gathered.text)) refuse('The request is too long.');
+      else take(gathered.text);
     },
     close: viewer.close,
   };

@@ -26,6 +26,7 @@ type Plain = Readonly<{
   notSpoolman: None;
   notState: None;
   tooLong: Readonly<{ megabytes: number }>;
+  tooManyValues: None;
   tooManyRows: Readonly<{ most: number }>;
   /* Its letters, and what is no CSV. */
   halfCharacter: None;
@@ -36,6 +37,7 @@ type Plain = Readonly<{
   behindQuote: None;
   openQuote: None;
   strayQuote: None;
+  longRow: Readonly<{ most: number }>;
   /* Its columns and rows. */
   tooManyColumns: Readonly<{ has: number; most: number }>;
   noHeader: None;

@@ -6,6 +6,7 @@ import {
   csvCell,
   detectDelimiter,
   DELIMITERS,
+  MAX_ROW,
   meant,
   parseCsv,
   writeCsv,
@@ -16,6 +17,17 @@ const lines = (text: string) => [...parseCsv(text)].map(({ line }) => line);
 const fault = (text: string): CsvRow | CsvFault | undefined => [...parseCsv(text)].at(-1);
 
 describe('reading', () => {
+  it.each([
+    ['plain', (length: number) => 'x'.repeat(length)],
+    ['quoted', (length: number) => `"${'x'.repeat(length - 2)}"`],
+    ['quoted twice', (length: number) => `"${'x'.repeat(length - 4)}"""`],
+    ['empty cells', (length: number) => ','.repeat(length)],
+  ])('takes the longest row, and no longer one: %s', (_what, row) => {
+    expect(lines(`a,b\n${row(MAX_ROW)}\nc`)).toEqual([1, 2, 3]);
+    for (const more of [1, 2, 3])
+      expect(fault(`a,b\n${row(MAX_ROW + more)}\nc`)).toMatchObject({ line: 2, why: { code: 'longRow' } });
+  });
+
   it('takes CRLF, LF and CR for the end of a line, and needs none after the last', () => {
     for (const end of ['\r\n', '\n', '\r']) {
       expect(cells(`a,b${end}1,2${end}`)).toEqual([

@@ -22,25 +22,28 @@ export type CsvRow = Readonly<{
 /** Where the text is no CSV. Nothing comes after it. */
 export type CsvFault = CsvPlace & Required<Said> & Readonly<{ kind: 'fault' }>;
 
-const BREAKS = /\r\n?|\n/g;
-const breaksIn = (text: string) => text.match(BREAKS)?.length ?? 0;
+const [LF, CR] = [10, 13];
 
 /** The line and the column, both from 1, of a place in a text. */
 export function placeIn(text: string, offset: number): CsvPlace {
   let [line, start] = [1, 0];
-  for (const { index, 0: mark } of text.slice(0, offset).matchAll(BREAKS))
-    [line, start] = [line + 1, index + mark.length];
+  for (let at = 0; at < offset; at++) {
+    const code = text.charCodeAt(at);
+    if (code !== LF && code !== CR) continue;
+    if (code === CR || text.charCodeAt(at - 1) !== CR) line += 1;
+    start = at + 1;
+  }
   return { line, column: offset - start + 1 };
 }
 
-/** So much of a first line is looked at: what has no line within that is no table. */
-const LONGEST_HEADER = 1_000_000;
+/** In characters, ten times what a record comes to: a row is read in one go, which no other work can have a turn in. */
+export const MAX_ROW = 65_536;
 
 /** The delimiter that the first line has most of outside quotes; a comma where it has none. */
 export function detectDelimiter(text: string): Delimiter {
   const counts = { ',': 0, ';': 0, '\t': 0 };
   let quoted = false;
-  for (let at = 0; at < Math.min(text.length, LONGEST_HEADER); at++) {
+  for (let at = 0; at < Math.min(text.length, MAX_ROW); at++) {
     const character = text[at];
     if (character === '"') quoted = !quoted;
     else if (quoted) continue;
@@ -78,12 +81,17 @@ export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow
     const starts: number[] = [];
     for (let more = true; more;) {
       starts.push(at);
-      const cell = all[at] === '"' ? quotedCell(all, at) : plainText(all, at, between);
+      const limit = start + MAX_ROW;
+      const cell = all[at] === '"' ? quotedCell(all, at, limit) : plainText(all, at, limit, between);
       if ('wrong' in cell) {
         yield fault(cell.at, cell.wrong);
         return;
       }
-      if (all[at] === '"') line += breaksIn(cell.text);
+      if (cell.end > limit) {
+        yield fault(at, said('longRow', { most: MAX_ROW }));
+        return;
+      }
+      if (all[at] === '"') line += placeIn(cell.text, cell.text.length).line - 1;
       cells.push(cell.text);
       more = all[cell.end] === between;
       const ends = all[cell.end] === '\r' && all[cell.end + 1] === '\n' ? 2 : 1;
@@ -108,21 +116,22 @@ export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow
 type Cell = Readonly<{ text: string; end: number }> | Readonly<{ wrong: Required<Said>; at: number }>;
 const isBreak = (character: string | undefined) => character === '\n' || character === '\r';
 
-function quotedCell(all: string, start: number): Cell {
+/** This and `plainText` break off once they are beyond `limit`. */
+function quotedCell(all: string, start: number, limit: number): Cell {
   let [text, from] = ['', start + 1];
   for (;;) {
     const end = all.indexOf('"', from);
     if (end < 0) return { wrong: said('openQuote'), at: start };
     text += all.slice(from, end);
-    if (all[end + 1] !== '"') return { text, end: end + 1 };
+    if (all[end + 1] !== '"' || end >= limit) return { text, end: end + 1 };
     text += '"';
     from = end + 2;
   }
 }
 
-function plainText(all: string, start: number, delimiter: Delimiter): Cell {
+function plainText(all: string, start: number, limit: number, delimiter: Delimiter): Cell {
   let end = start;
-  for (; end < all.length; end++) {
+  for (; end < all.length && end <= limit; end++) {
     const character = all[end];
     if (character === delimiter || isBreak(character)) break;
     if (character === '"') return { wrong: said('strayQuote'), at: end };

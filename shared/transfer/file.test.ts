@@ -115,15 +115,16 @@ describe('is refused with its place and the reason', () => {
       'a cell of a megabyte',
       'filament',
       cell('Note', 'x'.repeat(1_000_000)),
-      at(2, 11, 'Note'),
-      /at most 16384/,
+      at(2, 11, '11'),
+      /longer than the 65536/,
     ],
+    ['a long cell', 'filament', cell('Note', 'x'.repeat(20_000)), at(2, 11, 'Note'), /at most 16384/],
     [
       'a header of a megabyte',
       'filament',
       utf8(`${'x'.repeat(1_000_000)}\n`),
-      at(1, 1, null),
-      /columns are missing/,
+      at(1, 1, '1'),
+      /longer than the 65536/,
     ],
     ['a header twice', 'filament', utf8('Material,Colour,Note,note\n'), at(1, 22, 'note'), /twice/],
     ['a column under two names', 'filament', utf8('Material,Colour,Color\n'), at(1, 17, 'Color'), /twice/],
@@ -289,13 +290,15 @@ describe('a file that is made to hurt', () => {
       'a cell of millions',
       'printers',
       `ID,Maker,Model,Tags\nP1,a,b,${'x'.repeat(4_000_000)}\n`,
-      /at most 16384/,
+      /longer than the 65536/,
     ],
+    ['millions of cells', 'spools', `Filament,Total\n${','.repeat(4_000_000)}`, /longer than the 65536/],
+    ['millions of quotes', 'spools', `Filament,Total\n"${'""'.repeat(2_000_000)}"`, /longer than the 65536/],
     [
       'thousands of columns',
       'printers',
-      `ID,${Array.from({ length: 20_000 }, (_, n) => `c${n}`).join()}\n1,2\n`,
-      /20001 columns, and at most 200/,
+      `ID,${Array.from({ length: 5_000 }, (_, n) => `c${n}`).join()}\n1,2\n`,
+      /5001 columns, and at most 200/,
     ],
   ] as const)('is refused with %s, at its place and in no time', (_what, kind, text, words) => {
     const { errors, seconds } = said(kind, text);
@@ -303,6 +306,12 @@ describe('a file that is made to hurt', () => {
     expect(errors[0]).toMatchObject({ line: kind === 'printers' && /columns/.test(words.source) ? 1 : 2 });
     // Quadratic, each of them took many seconds.
     expect(seconds).toBeLessThan(3);
+  });
+
+  it('is not parsed where it is JSON of very many values', () => {
+    const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
+    expect(plan('spoolman', bytes).errors).toMatchObject([{ why: { code: 'tooManyValues' } }]);
+    expect(drain(kindSteps(bytes))).toMatchObject({ kind: null, why: { code: 'tooManyValues' } });
   });
 
   it('lets others have their turn between blank lines', () => {

@@ -5,6 +5,7 @@
  */
 import { type FileFlaws, type Said, said } from '../contract/file-flaws.ts';
 import { type FileKind, type FileNote, type FileRow, isSheet } from '../contract/files.ts';
+import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { madeBy, MAX_BATCH, MAX_MADE, type SingleCommand } from '../domain/commands.ts';
 import { lean } from '../domain/lean.ts';
@@ -71,6 +72,8 @@ export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Gen
 }
 
 function* jsonSteps(kind: 'spoolman' | 'original', text: string, state: State) {
+  if (hasTooManyValues(text)) return { ...noPlan([said('tooManyValues')]), overflow: null };
+  yield;
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -93,6 +96,8 @@ export function* kindSteps(bytes: Uint8Array): Generator<undefined, Recognised> 
   yield;
   const isJson = /^\s*[[{]/.test(decoded.text);
   if (isJson && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
+  if (isJson && hasTooManyValues(decoded.text)) return { kind: null, ...said('tooManyValues') };
+  yield;
   return recognise(decoded.text);
 }
 

@@ -83,13 +83,19 @@ function timesOf(steps: Generator): readonly number[] {
   }
 }
 
+/** What else this machine does comes at another step each time; what a step does itself takes long every time. */
+function longestStep(steps: () => Generator): number {
+  const [first = [], ...others] = numbers(3).map(() => timesOf(steps()));
+  return Math.max(...first.map((time, at) => Math.min(time, ...others.map((times) => times[at] ?? 0))));
+}
+
 it.each(files)(
   '%s: no step holds anybody up',
-  (_name, steps) => {
-    // What else this machine does comes at another step each time; what a step does itself takes long every time.
-    const [first = [], ...others] = numbers(3).map(() => timesOf(steps(2_500)));
-    const least = first.map((time, at) => Math.min(time, ...others.map((times) => times[at] ?? 0)));
-    expect(Math.max(...least)).toBeLessThan(50);
-  },
+  (_name, steps) => expect(longestStep(() => steps(2_500))).toBeLessThan(50),
   60_000,
 );
+
+it('nor does one with as many and as long names of columns as there can be', () => {
+  const header = numbers(198).map((n) => `${'a '.repeat(150)}${n}`);
+  expect(longestStep(() => table('printers', `Maker,Model,${header.join()}\na,b\n`))).toBeLessThan(50);
+});

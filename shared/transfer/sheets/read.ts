@@ -89,11 +89,10 @@ function* headerErrors(
   columns: readonly (Column | undefined)[],
   { cells, place }: CsvRow,
 ): Generator<SheetItem, undefined> {
+  const keys = cells.map(key);
   for (const [i, column] of columns.entries()) {
     const header = plain(cells[i] ?? '');
-    const earlier = columns.findIndex((one, at) =>
-      one && column ? one === column : key(cells[at] ?? '') === key(header),
-    );
+    const earlier = columns.findIndex((one, at) => (one && column ? one === column : keys[at] === keys[i]));
     if (header === '' || earlier === i) continue;
     const both = { one: plain(cells[earlier] ?? ''), other: header };
     yield error(place(i), header, said('columnTwice', both));

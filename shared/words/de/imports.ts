@@ -177,6 +177,8 @@ export const imports: Translation<typeof english> = {
     notSpoolman: 'Das ist kein Export aus Spoolman: er hat keine Spulen und keine Filamente.',
     notState: 'Das ist keine Zustandsdatei: sie hat keine Drucker, Filamente oder Aufträge.',
     tooLong: 'Die Datei hat mehr als {{megabytes}} MB: weniger Datensätze auf einmal exportieren.',
+    tooManyValues:
+      'Die Datei enthält mehr Werte, als sich in einem Zug lesen lassen: weniger Datensätze auf einmal exportieren.',
     tooManyRows:
       'Die Datei hat mehr als {{most}} Zeilen. Zeilen ohne Neues weglassen oder die Datei teilen, jeden Teil mit der ersten Zeile.',
     tooMuch: {
@@ -193,6 +195,7 @@ export const imports: Translation<typeof english> = {
     behindQuote: 'Eine Zelle in Anführungszeichen geht hinter dem schließenden weiter.',
     openQuote: 'Ein Anführungszeichen, das nie geschlossen wird.',
     strayQuote: 'Ein Anführungszeichen mitten in einer Zelle, die nicht mit einem beginnt.',
+    longRow: 'Mit dieser Zelle wird ihre Zeile länger als die {{most}} Zeichen, die gelesen werden.',
     tooManyColumns: 'die erste Zeile hat {{has}} Spalten, gelesen werden höchstens {{most}}',
     noHeader: 'die Datei ist leer: ihre erste Zeile muss die Spalten nennen',
     columnTwice: 'diese Spalte gibt es zweimal: „{{one}}“ und „{{other}}“',

@@ -174,6 +174,7 @@ export const imports = {
     notSpoolman: 'this is no export of Spoolman: it has no spools and no filaments',
     notState: 'this is no state file: it has no printers, filaments or jobs',
     tooLong: 'The file has more than {{megabytes}} MB: export fewer records at once.',
+    tooManyValues: 'The file holds more values than can be read in one go: export fewer records at once.',
     tooManyRows:
       'The file has more than {{most}} rows. Leave out rows that say nothing new, or split it, each part with the first line.',
     tooMuch: {
@@ -190,6 +191,7 @@ export const imports = {
     behindQuote: 'A quoted cell goes on behind its closing quote.',
     openQuote: 'A quote that is never closed.',
     strayQuote: 'A quote in the middle of a cell that does not begin with one.',
+    longRow: 'With this cell its row gets longer than the {{most}} characters that are read.',
     tooManyColumns: 'the first line has {{has}} columns, and at most {{most}} are read',
     noHeader: 'the file is empty: its first line has to name the columns',
     columnTwice: 'this column is there twice: “{{one}}” and “{{other}}”',
