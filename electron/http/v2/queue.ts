@@ -6,6 +6,7 @@ import { ENGLISH } from '../../../shared/words/words.ts';
 import type { Misfit } from '../../../shared/domain/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type Waiting, waitingJobs } from '../../../shared/domain/suggest.ts';
+import { inSlices } from '../../viewer/slices.ts';
 import { ownTurn } from '../../viewer/turns.ts';
 import { badCursor, decode } from './cursor.ts';
 import { PAGING, USUAL } from './list.ts';
@@ -14,8 +15,6 @@ import { Page } from './page.ts';
 import { Nothing } from './reads.ts';
 import { type Route, route, upToDate } from './route.ts';
 
-/** Jobs that are looked at in one go. */
-const SLICE = 20;
 const LIST = 'queue';
 
 const Reason = z
@@ -50,18 +49,19 @@ function tellWaiting({ job, held, places, reasons }: Waiting): z.input<typeof Wa
 type Asked = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
 
 /** One page as JSON. What is told is of one moment, however many turns it takes. @throws Refused 400 for a bad cursor */
-export async function readQueue(shop: Shop, index: number, { limit, cursor }: Asked): Promise<string> {
+export const readQueue = (shop: Shop, index: number, asked: Asked): Promise<string> =>
+  inSlices(queueSteps(shop, index, asked));
+
+function* queueSteps(shop: Shop, index: number, { limit, cursor }: Asked): Generator<undefined, string> {
   const place = cursor === undefined ? null : decode(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
   const follows = place === null ? () => true : order.follows(place.after);
   const jobs = new Map([...shop.jobs].filter(([, job]) => order.holds(job)));
   const page = new Page(limit ?? USUAL);
   let mark: unknown;
-  let looked = 0;
   // Everything is looked up when the first is asked for; from then on it stays as it was.
   for (const waiting of waitingJobs(shop)) {
-    looked += 1;
-    if (looked % SLICE === 0) await ownTurn();
+    yield;
     const job = jobs.get(waiting.job);
     if (job === undefined || !follows(job)) continue;
     if (page.room === 0) return page.toText(LIST, { in: 'table', stage: order.name, after: mark }, index);
