@@ -11,9 +11,11 @@ import { acceptOnlyJson, answerUnreadable, refuseExpectations } from './door.ts'
 import { refusedFor } from './failures.ts';
 import { pathOf } from './guard.ts';
 import { securityHeaders } from './headers.ts';
+import { answerInOrder } from './pipelining.ts';
 import { problemBody, Refused, refusalBody, unknownRoute } from './refused.ts';
 import { isProxied } from './rest.ts';
 import { leaderOf } from './status.ts';
+import { UpgradingToWebSocket } from './upgrades.ts';
 
 /** Eight times the longest body that says anything; reading one of 1 MiB would hold the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
@@ -60,12 +62,13 @@ export function createApp(
     clientErrorHandler: answerUnreadable,
   };
   // The guard refuses what has no Host, with a reason.
-  const requireHostHeader = false;
+  const server = { requireHostHeader: false, IncomingMessage: UpgradingToWebSocket };
   const app: FastifyInstance =
     tls === null
-      ? Fastify({ ...options, http: { requireHostHeader } })
-      : Fastify({ ...options, https: { ...tls, requireHostHeader } });
+      ? Fastify({ ...options, http: server })
+      : Fastify({ ...options, https: { ...tls, ...server } });
   app.server.maxConnections = MAX_CONNECTIONS;
+  answerInOrder(app);
   acceptOnlyJson(app);
   refuseExpectations(app.server);
   app.setErrorHandler(fail);

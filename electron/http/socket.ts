@@ -50,10 +50,12 @@ export function serveSockets(
     stream.on('error', () => stream.destroy());
     const path = pathOf(request.url ?? '/');
     const refusal = judge(request);
-    if (refusal !== null) stream.end(rawRefusal(refusal.status, refusal.message, refusal.headers));
-    else if (path !== SOCKET_PATH) stream.end(rawRefusal(404, unknownRoute('GET', path)));
+    // Nobody reads from it any more, so its other side's end would never be seen.
+    const refuse = (answer: string) => stream.end(answer, () => stream.destroy());
+    if (refusal !== null) refuse(rawRefusal(refusal.status, refusal.message, refusal.headers));
+    else if (path !== SOCKET_PATH) refuse(rawRefusal(404, unknownRoute('GET', path)));
     else if (sockets.clients.size >= MAX_SOCKETS)
-      stream.end(rawRefusal(503, 'Too many consoles are open.', { 'retry-after': '10' }));
+      refuse(rawRefusal(503, 'Too many consoles are open.', { 'retry-after': '10' }));
     else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream));
   });
 
