@@ -308,6 +308,22 @@ describe('a file that is made to hurt', () => {
     expect(seconds).toBeLessThan(3);
   });
 
+  it.each([
+    ['objects in one another', `${'{"a":'.repeat(40)}1${'}'.repeat(40)}`],
+    ['filaments in one another', `${'{"filament":'.repeat(40)}1${'}'.repeat(40)}`],
+    ['a name of very many parts', JSON.stringify({ ['filament.'.repeat(20_000)]: 1 })],
+    ['a text that has parts', JSON.stringify({ filament: 'x'.repeat(1_000_000), 'filament.id': 1 })],
+  ])('is refused in no time where a record of Spoolman has %s', (_what, record) => {
+    const { errors, seconds } = said('spoolman', `[${record}]`);
+    expect(errors[0]?.path).toMatch(/^\[0\]/);
+    expect(seconds).toBeLessThan(3);
+  });
+
+  it('is told where it is wrong in few words, however long its names are', () => {
+    const { errors } = said('original', JSON.stringify({ jobs: { ['k'.repeat(1_000_000)]: {} } }));
+    expect(errors[0]?.path).toMatch(/^jobs.{60,100}$/);
+  });
+
   it('is not parsed where it is JSON of very many values', () => {
     const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
     expect(plan('spoolman', bytes).errors).toMatchObject([{ why: { code: 'tooManyValues' } }]);

@@ -62,13 +62,16 @@ const spelled = (field: PropertyKey) =>
       ? 'remaining_weight_in_grams'
       : field;
 
-/** A record with its id, and with the one name for weights. */
+const NAMES = [printer, filament, job].flatMap(({ shape }) => Object.keys(shape));
+
+/** What is read of a record, with its id, and with the one name for weights. */
 function normal(key: string | number, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const fields: Readonly<Record<string, unknown>> = { ...value };
+  const fields = value as Readonly<Record<string, unknown>>;
   const totalMg = fields['total_weight_in_grams'] ?? fields['total_weight'];
   const remainingMg = fields['remaining_weight_in_grams'] ?? fields['remaining_weight'] ?? totalMg;
-  return { ...fields, id: fields['id'] ?? (typeof key === 'string' ? key : undefined), totalMg, remainingMg };
+  const read = Object.fromEntries(NAMES.map((name) => [name, fields[name]]));
+  return { ...read, id: fields['id'] ?? (typeof key === 'string' ? key : undefined), totalMg, remainingMg };
 }
 
 /** @param json what was parsed of a file. Gives, step by step, what is in it, or everything that is wrong with it. */
@@ -83,8 +86,8 @@ export function* readSeed(
       errors.push({ path: name, ...said('notListOrObject') });
       return [];
     }
-    const entries: readonly (readonly [string | number, unknown])[] = Array.isArray(values)
-      ? values.map((value: unknown, i) => [i, value] as const)
+    const entries: Iterable<readonly [string | number, unknown]> = Array.isArray(values)
+      ? values.entries()
       : Object.entries(values);
     const read: At<T>[] = [];
     for (const [key, value] of entries) {

@@ -21,10 +21,17 @@ export type SourcePlan = Readonly<{
   overflow: number | null;
 }>;
 
+/** More than an id may have: a longer name is cut, since it stands in everything that is told of its record. */
+const MAX_NAME = 80;
+
 /** `['spools', 3, 'id']` → `spools[3].id`. */
 export function pathText(path: readonly PropertyKey[]): string {
   return path
-    .map((part, i) => (typeof part === 'number' ? `[${part}]` : `${i === 0 ? '' : '.'}${String(part)}`))
+    .map((part, i) =>
+      typeof part === 'number'
+        ? `[${part}]`
+        : `${i === 0 ? '' : '.'}${String(part).slice(0, MAX_NAME).toWellFormed()}`,
+    )
     .join('');
 }
 

@@ -74,21 +74,27 @@ export type SpoolmanFile = Readonly<{
   spools: readonly At<SpoolmanSpool>[];
 }>;
 
-/** `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`, at any depth. */
-function nested(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  const whole = new Map<string, unknown>();
-  for (const [name, field] of Object.entries(value as Readonly<Record<string, unknown>>)) {
-    const [head = '', ...rest] = name.split('.');
-    const inner = whole.get(head);
-    if (rest.length === 0) whole.set(head, inner ?? nested(field));
-    else whole.set(head, { ...(inner ?? {}), [rest.join('.')]: field });
-  }
-  return Object.fromEntries([...whole].map(([name, field]) => [name, nested(field)]));
+type Fields = Readonly<Record<string, unknown>>;
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/**
+ * `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`.
+ * @param within the records that lie in one another in it; nothing else is looked into, however deep it is
+ */
+function nested(value: unknown, within: readonly string[]): unknown {
+  const [name, ...deeper] = within;
+  if (name === undefined || !isFields(value)) return value;
+  const flat = Object.keys(value)
+    .filter((key) => key.startsWith(`${name}.`))
+    .map((key) => [key.slice(name.length + 1), value[key]] as const);
+  const own = value[name];
+  const inner = flat.length === 0 ? own : { ...(isFields(own) ? own : {}), ...Object.fromEntries(flat) };
+  return inner === undefined ? value : { ...value, [name]: nested(inner, deeper) };
 }
 
 const isSpool = (value: unknown) =>
-  typeof value === 'object' && value !== null && ('filament' in value || 'filament_id' in value);
+  isFields(value) && Object.keys(value).some((key) => /^filament(_id$|\.|$)/.test(key));
 
 /** @param json what was parsed of a file. Gives, step by step, what is in it, or everything that is wrong with it. */
 export function* readSpoolman(
@@ -99,6 +105,7 @@ export function* readSpoolman(
     schema: z.ZodType<T>,
     values: unknown,
     from: readonly PropertyKey[],
+    within: readonly string[],
   ): Generator<undefined, At<T>[]> {
     if (values === undefined || values === null) return [];
     if (!Array.isArray(values)) {
@@ -107,7 +114,7 @@ export function* readSpoolman(
     }
     const read: At<T>[] = [];
     for (const [i, one] of values.entries() as Iterable<[number, unknown]>) {
-      const parsed = schema.safeParse(nested(one));
+      const parsed = schema.safeParse(nested(one, within));
       if (parsed.success) read.push({ path: pathText([...from, i]), value: parsed.data });
       else
         for (const issue of parsed.error.issues)
@@ -117,17 +124,17 @@ export function* readSpoolman(
     }
     return read;
   }
-  const whole: Readonly<Record<string, unknown>> = Array.isArray(json)
-    ? { [json.some((one: unknown) => isSpool(nested(one))) ? 'spools' : 'filaments']: json }
+  const whole: Fields = Array.isArray(json)
+    ? { [json.some(isSpool) ? 'spools' : 'filaments']: json }
     : { ...(json as object | null) };
   const from = (name: string) => (Array.isArray(json) ? [] : [name]);
   if (!['vendors', 'filaments', 'spools'].some((name) => name in whole))
     return {
       errors: [{ path: '', ...said('notSpoolman') }],
     };
-  const vendors = yield* each(vendor, whole['vendors'], from('vendors'));
-  const filaments = yield* each(filament, whole['filaments'], from('filaments'));
-  const spools = yield* each(spool, whole['spools'], from('spools'));
+  const vendors = yield* each(vendor, whole['vendors'], from('vendors'), []);
+  const filaments = yield* each(filament, whole['filaments'], from('filaments'), ['vendor']);
+  const spools = yield* each(spool, whole['spools'], from('spools'), ['filament', 'vendor']);
   if (errors.length > 0) return { errors };
   const names = vendors.map(({ value }) => [value.id ?? '', value.name ?? ''] as const);
   const byId = new Map(filaments.map(({ value }) => [value.id, value] as const));

@@ -9,6 +9,7 @@ import type { Ask } from './sheets/sheet.ts';
 import { noPlan, SourceNotes, type SourceOptions, type SourcePlan } from './source.ts';
 import { type At, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
 import { cents, cleanText, milli, SpoolmanProducts } from './spoolman-products.ts';
+import { MAX_WRONG } from './wrong.ts';
 
 /**
  * A dry run, step by step, of bringing in Spoolman's records.
@@ -36,6 +37,7 @@ export function* spoolmanSteps(
     take();
     const tooMuch = notes.overflow(most.commands);
     if (tooMuch !== null) return tooMuch;
+    if (notes.errors.length >= MAX_WRONG) break;
     yield;
   }
   return notes.plan();
