@@ -53,6 +53,11 @@ describe('a command that is abridged', () => {
     expect(CommandSchema.safeParse(abridged(command)).success).toBe(false);
   });
 
+  it('keeps its other fields where it only looks like a batch', () => {
+    const edit = { ...batch([]), note: 'Beside the door' };
+    expect(abridged(edit)).toEqual(edit);
+  });
+
   it('has no list that may be longer, or lies too deep to be found', () => {
     const lists = listsIn(z.toJSONSchema(SingleSchema, { io: 'input' }));
     expect(Math.max(...lists.map(({ most }) => most))).toBe(LONGEST_LIST);

@@ -20,14 +20,20 @@ const isFields = (value: unknown): value is Fields =>
  * @param command as it came, of any shape; it is not changed
  */
 export function abridged(command: unknown): unknown {
-  if (!isFields(command) || command['type'] !== 'batch' || !Array.isArray(command['commands']))
-    return withShortLists(command);
+  const short = withShortLists(command);
+  if (
+    !isFields(command) ||
+    !isFields(short) ||
+    command['type'] !== 'batch' ||
+    !Array.isArray(command['commands'])
+  )
+    return short;
   const commands: unknown[] = [];
   for (const each of command['commands'].slice(0, MAX_BATCH + 1)) {
     commands.push(withShortLists(each));
     if (!CompiledSingle.safeParse(commands.at(-1)).success) break;
   }
-  return { type: 'batch', commands };
+  return { ...short, commands };
 }
 
 function withShortLists(value: unknown, depth = 0): unknown {

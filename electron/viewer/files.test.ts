@@ -142,6 +142,19 @@ describe('the door', () => {
     });
   });
 
+  it('keeps no room for files that were refused because too much else was asked', async () => {
+    const pages = Array.from({ length: 100 }, () =>
+      screen.ask('page', { archive: 'jobs', before: null, limit: 1 }),
+    );
+    const files = [1, 2].map(() => screen.ask('plan', { kind: null, file: base64(PRINTERS) }));
+    expect((await Promise.all(files)).map(({ error }) => error?.code)).toEqual([
+      'unavailable',
+      'unavailable',
+    ]);
+    await Promise.all(pages);
+    expect(await plan(PRINTERS)).toMatchObject({ kind: 'printers' });
+  });
+
   it('looks at few files of one window at once, and at none of one that is closed', async () => {
     const asked = [1, 2, 3].map(() => screen.ask('plan', { kind: null, file: base64(PRINTERS) }));
     const answers = await Promise.all(asked);

@@ -8,6 +8,7 @@ import type { Page, Requests } from '../../shared/contract/protocol.ts';
 import { filamentText, isDuring, mentions, wantedIn, wordsIn } from '../../shared/domain/job-search.ts';
 import type { Archive, Job, Stretch } from '../../shared/domain/model.ts';
 import type { Workstation } from '../workstation-interface.ts';
+import { inSlices } from './slices.ts';
 import { ownTurn } from './turns.ts';
 
 /** Of the workstation's time in one go. */
@@ -29,8 +30,8 @@ export async function searchJobs(
   // Looked up anew each time: a snapshot may have put another state in its place.
   const archive = () => workstation.shop.archive;
   const { length } = archive().jobs;
-  const words = wordsIn(wantedIn(asked.text));
-  const isWritten = whatIsWritten(workstation.shop, words, asked.status);
+  const words = [...new Set(wordsIn(wantedIn(asked.text)))];
+  const isWritten = await inSlices(whatIsWritten(workstation.shop, words, asked.status));
   // Where a job was printed stands in another archive, which is asked only where a printer is called so.
   const asksPrints = words.some((word) => isOfPrinter(workstation.shop, word));
   const around = () => {
@@ -79,18 +80,20 @@ const isOfPrinter = ({ printers }: Workstation['shop'], word: string) =>
 
 /**
  * Whether records may mention all of that and be in that state, by how they are written: what is not in there is in none of
- * their fields. Quotes within a field are written in another way, so names of fields are found as such alone.
+ * their fields. Quotes within a field are written in another way, so names of fields are found as such alone. A step for each
+ * word, since that takes a look at all filaments.
  */
-function whatIsWritten(
+function* whatIsWritten(
   shop: Workstation['shop'],
   words: readonly string[],
   status: Asked['status'],
-): (text: string) => boolean {
+): Generator<undefined, (text: string) => boolean> {
   const state = status === null ? '' : `"status":"${status}"`;
-  const wanted = words.map((word) => ({
-    mention: JSON.stringify(word).slice(1, -1),
-    otherwise: writtenOtherwise(shop, word),
-  }));
+  const wanted: Readonly<{ mention: string; otherwise: (text: string) => boolean }>[] = [];
+  for (const word of words) {
+    wanted.push({ mention: JSON.stringify(word).slice(1, -1), otherwise: writtenOtherwise(shop, word) });
+    yield;
+  }
   return (text) => {
     if (!text.includes(state)) return false;
     const small = wanted.length === 0 ? '' : text.toLowerCase();

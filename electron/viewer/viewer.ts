@@ -124,11 +124,11 @@ export function createViewer(workstation: Workstation, build: string, port: View
     manage: (id, { action, operator }) => carryOut<'manage'>(id, () => workstation.manage(action, operator)),
     plan: (id, asked) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Other files of this window are being looked at.');
-      else {
-        plans += 1;
-        const plan = () => inTurn(() => planOf(workstation, asked, leaving.signal));
-        carryOut<'plan'>(id, () => plan().finally(() => (plans -= 1)));
-      }
+      else
+        carryOut<'plan'>(id, () => {
+          plans += 1;
+          return inTurn(() => planOf(workstation, asked, leaving.signal)).finally(() => (plans -= 1));
+        });
     },
     save: (id, asked) => {
       const { save } = port;
