@@ -15,7 +15,7 @@ import { answerInOrder } from './pipelining.ts';
 import { problemBody, Refused, refusalBody, unknownRoute } from './refused.ts';
 import { isProxied } from './rest.ts';
 import { leaderOf } from './status.ts';
-import { UpgradingToWebSocket } from './upgrades.ts';
+import { closeAfterOffers, UpgradingToWebSocket } from './upgrades.ts';
 
 /** Eight times the longest body that says anything; reading one of 1 MiB would hold the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
@@ -68,9 +68,10 @@ export function createApp(
       ? Fastify({ ...options, http: server })
       : Fastify({ ...options, https: { ...tls, ...server } });
   app.server.maxConnections = MAX_CONNECTIONS;
-  answerInOrder(app);
   acceptOnlyJson(app);
   refuseExpectations(app.server);
+  closeAfterOffers(app.server);
+  answerInOrder(app.server);
   app.setErrorHandler(fail);
   app.setNotFoundHandler((request, reply) =>
     fail(new Refused(404, unknownRoute(request.method, pathOf(request.url))), request, reply),

@@ -1,4 +1,5 @@
 /** What programs do with a connection besides one plain request after the other. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -25,6 +26,10 @@ function send(...requests: readonly string[]): Socket {
   return socket;
 }
 
+/** By the server, in good order or not. */
+const ended = (socket: Socket) =>
+  new Promise((resolve) => socket.resume().on('end', resolve).on('close', resolve));
+
 const JSON_TYPE = { 'content-type': 'application/json' };
 const printer = (id: string) => JSON.stringify({ id, company: 'Prusa', model: 'MK4' });
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `P${n}`);
@@ -42,9 +47,28 @@ describe('requests that do not wait for the answers before them', () => {
   });
 
   it('end their connection where they are too many, and none of those that waited is carried out', async () => {
-    const socket = send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(adding)).resume();
-    await new Promise((resolve) => socket.on('end', resolve).on('close', resolve));
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(adding)));
     expect(served.solo.shop.printers.size).toBe(0);
+  });
+
+  it.each([
+    ['an unreadable path', () => request('GET /%zz')],
+    ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
+  ])('count, and are answered in their turn, with %s too', async (_what, refused) => {
+    const few = await text(send(refused(), refused(), request('GET /peers', { connection: 'close' })));
+    expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(refused)));
+  });
+
+  it('are read no further then, and the first of them lets go of what it holds', async () => {
+    const read = vi.fn();
+    subscribe('http.server.request.start', read);
+    onTestFinished(() => void unsubscribe('http.server.request.start', read));
+    const events = request('GET /api/v2/events');
+    await ended(send(events.repeat(500)));
+    expect(read).toHaveBeenCalledTimes(1 + MAX_PIPELINED + 1);
+    for (let n = 0; n < 40; n += 1) await ended(send(events.repeat(500)));
+    expect(String(await once(send(events), 'data'))).toMatch(/^HTTP\/1.1 200/);
   });
 
   it('keep no room for files or streams from others, once their connection is gone', async () => {
@@ -69,6 +93,19 @@ describe('an upgrade', () => {
     const added = await forge(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
     expect(added.status).toBe(201);
     expect((await forge(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
+  });
+
+  it('that is ignored is the last request of its connection: no body behind it is taken for one', async () => {
+    const smuggled = adding('P1');
+    const carrier = request('POST /elsewhere', { 'content-type': 'text/plain' }, smuggled);
+    const socket = send(
+      request('GET /peers', { connection: 'Upgrade', upgrade: 'h2c' }),
+      carrier.slice(0, -smuggled.length),
+    );
+    expect(String(await once(socket, 'data'))).toMatch(/^connection: close/im);
+    socket.write(smuggled);
+    await ended(socket);
+    expect(served.solo.shop.printers.size).toBe(0);
   });
 
   it('that is refused leaves no connection open, whatever its client does', async () => {

@@ -48,6 +48,7 @@ export function serveSockets(
 
   server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
+    if (stream.destroyed) return;
     const path = pathOf(request.url ?? '/');
     const refusal = judge(request);
     // Nobody reads from it any more, so its other side's end would never be seen.
