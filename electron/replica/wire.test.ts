@@ -48,7 +48,7 @@ describe('what comes over a link', () => {
   });
 
   it('fits into a frame of 1 MiB, however long every text of it is', () => {
-    const wide = '漢';
+    const wide = '😀';
     const command = {
       type: 'job.create' as const,
       id: wide.repeat(64),
@@ -90,12 +90,12 @@ describe('what comes over a link', () => {
   });
 
   it.each([0, 32, 33, 60, 200])('does so with cancelled jobs that name %i prints each', (prints) => {
-    const id = '漢'.repeat(64);
+    const id = '😀'.repeat(64);
     const used = Array.from({ length: prints }, () => ({ print: id, usedMg: 1_000_000 }));
     const command = { type: 'job.cancel' as const, id, used };
     const due = Array.from({ length: 200 }, (_, n) => ({
       ...{ seq: n + 1, attempt: 1, low: 1 },
-      ...{ key: id, operator: '漢'.repeat(80), command },
+      ...{ key: id, operator: '😀'.repeat(80), command },
     }));
     const messages = [...inMessages(due)];
     expect(messages.flat()).toEqual(due);

@@ -24,8 +24,8 @@ export function runOf(session: string, { seq, low, command, key, operator }: For
   return { type: 'run', session, seq, low, command, key, operator };
 }
 
-/** Writes in one message: with every field as long as it may be, they fit into the links' largest frame. */
-export const FORWARD_WRITES = 96;
+/** Writes in one message: with every field as long as it may be, at four bytes a character, they fit into the links' largest frame. */
+export const FORWARD_WRITES = 80;
 /** As many are taken: earlier versions, whose commands were shorter, send them. */
 const TAKEN_WRITES = 128;
 
