@@ -2,6 +2,7 @@
  * Of a command that cannot be right, as much as tells why. A schema looks at every item before it looks at a list's length, and
  * keeps all that is wrong: for 100,000 of them that takes seconds, and overflows the stack.
  */
+import { type Fields, isFields } from '../../shared/contract/fields.ts';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
 import { CompiledSingle } from '../../shared/domain/compiled.ts';
 
@@ -10,9 +11,8 @@ export const LONGEST_LIST = 200;
 /** Nor lie within more objects: `filament.product.moreHexes` of a new spool does. */
 export const DEEPEST_LIST = 3;
 
-type Fields = Readonly<Record<string, unknown>>;
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
+  isFields(value) && value['type'] === 'batch' && Array.isArray(value['commands']);
 
 /**
  * What the schema of commands takes or refuses just as it would `command`: lists end with their first item too many, and a
@@ -20,20 +20,14 @@ const isFields = (value: unknown): value is Fields =>
  * @param command as it came, of any shape; it is not changed
  */
 export function abridged(command: unknown): unknown {
-  const short = withShortLists(command);
-  if (
-    !isFields(command) ||
-    !isFields(short) ||
-    command['type'] !== 'batch' ||
-    !Array.isArray(command['commands'])
-  )
-    return short;
+  if (!isBatch(command)) return withShortLists(command);
   const commands: unknown[] = [];
-  for (const each of command['commands'].slice(0, MAX_BATCH + 1)) {
+  for (const each of command.commands.slice(0, MAX_BATCH + 1)) {
     commands.push(withShortLists(each));
     if (!CompiledSingle.safeParse(commands.at(-1)).success) break;
   }
-  return { ...short, commands };
+  // An object stays one.
+  return { ...(withShortLists(command) as Fields), commands };
 }
 
 function withShortLists(value: unknown, depth = 0): unknown {

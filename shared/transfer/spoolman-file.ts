@@ -3,6 +3,7 @@
  * Its API nests a spool's filament and that one's vendor; its export (`/api/v1/export/spools?fmt=json`) writes the same
  * as flat fields with dots in their names (`"filament.vendor.name"`), and times as Python prints them. Both are read.
  */
+import { type Fields, isFields } from '../contract/fields.ts';
 import { said } from '../contract/file-flaws.ts';
 import { fieldSaid, mustBe } from './field-said.ts';
 import { MAX_WRONG } from './wrong.ts';
@@ -73,10 +74,6 @@ export type SpoolmanFile = Readonly<{
   byId: ReadonlyMap<string, SpoolmanFilament>;
   spools: readonly At<SpoolmanSpool>[];
 }>;
-
-type Fields = Readonly<Record<string, unknown>>;
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
  * `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`.

@@ -1,5 +1,6 @@
 /** Input at the door of `/api/v2`: what a schema lets through, or a 400 that says what is wrong, and where. */
 import type { z } from 'zod';
+import { isFields } from '../../../shared/contract/fields.ts';
 import { line } from '../../../shared/domain/text.ts';
 import { abridged } from '../../viewer/abridged.ts';
 import { wordIssue } from '../../viewer/describe.ts';
@@ -36,9 +37,7 @@ export function check<S extends z.ZodType>(schema: S, value: unknown, where: str
 
 /** The body of a write, which may be left out where nothing in it has to be said. @throws Refused 400 */
 export function checkBody<S extends z.ZodType>(schema: S, body: unknown): z.output<S> {
-  // Not a schema of records, which would look at each of thousands of fields that nobody knows.
-  const isObject = typeof body === 'object' && body !== null && !Array.isArray(body);
-  if (!isObject && body !== undefined)
+  if (!isFields(body) && body !== undefined)
     throw misshapen('Body', [{ path: '', message: 'must be a JSON object' }]);
   return check(schema, abridged(body ?? {}), 'Body');
 }
