@@ -6,6 +6,9 @@ import { buildId } from './build-id.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
+// Else React's slow build for developers goes into dist/ wherever something says otherwise, as tests do.
+process.env.NODE_ENV = 'production';
+
 export default defineConfig({
   root: `${root}renderer`,
   logLevel: 'warn',
