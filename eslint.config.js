@@ -66,6 +66,21 @@ export default tseslint.config(
     },
   },
   {
+    // Nor what differs from runtime to runtime. A search makes no records.
+    files: ['shared/domain/**/*.ts', 'electron/membership/roster/**/*.ts'],
+    ignores: ['**/*.test.ts', '**/testing/**', 'shared/domain/{letter-case,job-search}.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector:
+            'MemberExpression[property.name=/^(to(Locale)?(Lower|Upper)Case|localeCompare|normalize)$/]',
+          message: "This goes by the runtime's Unicode tables: see shared/domain/letter-case.ts.",
+        },
+      ],
+    },
+  },
+  {
     files: ['renderer/**/*.tsx', 'renderer/**/*.ts'],
     ...reactHooks.configs.flat['recommended-latest'],
   },

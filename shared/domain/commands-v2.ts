@@ -5,13 +5,14 @@
  */
 import { z } from 'zod';
 import { type Command, type CommandInput, CommandSchema } from './commands.ts';
+import { lowerCase } from './letter-case.ts';
 import { Mg, PositiveMg } from './quantities.ts';
 import { Id, line, requiredLine } from './text.ts';
 
 const Hex = z
   .string()
   .regex(/^#[0-9a-fA-F]{6}$/)
-  .transform((hex) => hex.toLowerCase());
+  .transform(lowerCase);
 const material = z.enum(['PLA', 'PETG', 'ABS', 'TPU', 'ASA', 'PC', 'PA', 'PP', 'PVA', 'HIPS']);
 const name = line(80);
 const requiredName = requiredLine(80);

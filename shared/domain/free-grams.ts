@@ -1,10 +1,11 @@
 /** Free grams by material and colour, so that a promise has not to look at every spool. */
+import { lowerCase } from './letter-case.ts';
 import type { Change, Entities, Filament, Spool, TableName } from './model.ts';
 import type { Id } from './text.ts';
 
 /** One material in one colour, whatever its letter case, or the material in any (`null`). */
 export const colourKey = (material: string, colour: string | null): string =>
-  JSON.stringify([material, colour?.toLowerCase() ?? null]);
+  JSON.stringify([material, colour && lowerCase(colour)]);
 
 /** Milligrams on a spool that nobody was promised; negative after a weighing that found less. */
 export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>
@@ -36,7 +37,7 @@ export class FreeGrams {
   /** Free milligrams of a material, in one colour or in any. */
   of(material: string, colour: string | null): number {
     const sums = this.#materials.get(material);
-    const own = colour === null ? sums?.any : sums?.byColour.get(colour.toLowerCase());
+    const own = colour === null ? sums?.any : sums?.byColour.get(lowerCase(colour));
     return (this.#base instanceof FreeGrams ? this.#base.of(material, colour) : 0) + (own ?? 0);
   }
 
@@ -71,7 +72,7 @@ export class FreeGrams {
     if (called === null || mg === 0) return;
     let sums = this.#materials.get(called.material);
     if (sums === undefined) this.#materials.set(called.material, (sums = { any: 0, byColour: new Map() }));
-    const colour = called.colour.toLowerCase();
+    const colour = lowerCase(called.colour);
     sums.any += mg;
     sums.byColour.set(colour, (sums.byColour.get(colour) ?? 0) + mg);
   }

@@ -1,5 +1,6 @@
 import { fnv1a } from './fnv.ts';
 import { Groups } from './groups.ts';
+import { lowerCase } from './letter-case.ts';
 import type { Filament } from './model.ts';
 import type { Id } from './text.ts';
 
@@ -7,7 +8,7 @@ type Named = Pick<Filament, 'maker' | 'material' | 'colour'>;
 
 /** What makes two products one: maker, material and colour name, whatever their letter case. */
 export const productKey = ({ maker, material, colour }: Named): string =>
-  JSON.stringify([material, maker.toLowerCase(), colour.toLowerCase()]);
+  JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);
 
 const keyOf = (filament: Filament | null | undefined) => (filament ? productKey(filament) : undefined);
 

@@ -7,6 +7,7 @@
 import type { Answer } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { colourKey, freeOn } from './free-grams.ts';
+import { lowerCase } from './letter-case.ts';
 import type { Demand, Filament, Job, Spool } from './model.ts';
 import { NOTHING, refuse } from './rule.ts';
 import { type Id, sameText } from './text.ts';
@@ -68,7 +69,7 @@ export function promise(draft: Draft, job: Job, mg: number): void {
   const reservedMg = (draft.get('demands', id)?.reservedMg ?? 0) + mg;
   if (reservedMg === 0) draft.remove('demands', id);
   // Whichever way its jobs spell the colour: what is kept must not depend on who came first.
-  else draft.put('demands', { id, material, colour: colour?.toLowerCase() ?? null, reservedMg });
+  else draft.put('demands', { id, material, colour: colour && lowerCase(colour), reservedMg });
 }
 
 /** A running print takes so much more from its spool, or less. */

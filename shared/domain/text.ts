@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { lowerCase } from './letter-case.ts';
 
 /** Names that would be traps as object keys; ids never are keys, but nobody needs them either. */
 const reserved = new Set(['__proto__', 'constructor', 'prototype']);
@@ -38,7 +39,7 @@ export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
 export type Id = z.infer<typeof Id>;
 
 /** Names that differ in letter case alone are one name. */
-export const sameText = (one: string, other: string) => one.toLowerCase() === other.toLowerCase();
+export const sameText = (one: string, other: string) => lowerCase(one) === lowerCase(other);
 
 /** Generated ids count upwards: the shorter one comes first. */
 export function byId(one: Id, other: Id): number {

@@ -1,4 +1,5 @@
 /** Spoolman's filaments as products of the shop. */
+import { upperCase } from '../domain/letter-case.ts';
 import type { Filament } from '../domain/model.ts';
 import { productKey } from '../domain/products.ts';
 import { said } from '../contract/file-flaws.ts';
@@ -106,7 +107,7 @@ export class SpoolmanProducts {
 
   #equal({ maker, material, colour }: Pick<Filament, 'maker' | 'material' | 'colour'>): Filament | undefined {
     const { filaments, index } = this.#notes.rehearsal.shop;
-    for (const id of index.filamentsLike(productKey({ maker, material: material.toUpperCase(), colour }))) {
+    for (const id of index.filamentsLike(productKey({ maker, material: upperCase(material), colour }))) {
       const filament = filaments.get(id);
       if (filament?.retired === false) return filament;
     }

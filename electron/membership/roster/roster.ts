@@ -2,6 +2,7 @@
  * The roster's rules: a pure function from what it was and a committed command to what it is, the same on
  * every node. Expiry is by the log's age, never by a wall clock (a clock off by a year must not matter).
  */
+import { sameText } from '../../../shared/domain/text.ts';
 import { sampled } from './presence.ts';
 import {
   type Boot,
@@ -144,7 +145,7 @@ function arrive(roster: Roster, { id, boot, addresses, http }: Of<'roster.arrive
 }
 
 function rename(roster: Roster, { id, name }: Of<'roster.rename'>): RosterResult {
-  const holder = roster.members.find((member) => sameName(member.name, name) && member.id !== id);
+  const holder = roster.members.find((member) => sameText(member.name, name) && member.id !== id);
   if (holder !== undefined) return refuse(roster, { code: 'nameTaken', params: { name } });
   return onMember(roster, id, (member) => ({ ...member, name }));
 }
@@ -226,7 +227,7 @@ function onMember(roster: Roster, id: string, change: (member: MemberRow) => Mem
 
 /** Two nodes with one name would be one to their users: the second gets a number. */
 function freeName({ members }: Roster, wanted: string): string {
-  const taken = (name: string) => members.some((member) => sameName(member.name, name));
+  const taken = (name: string) => members.some((member) => sameText(member.name, name));
   if (!taken(wanted)) return wanted;
   for (let n = 2; ; n++) {
     const suffix = ` ${n}`;
@@ -236,10 +237,6 @@ function freeName({ members }: Roster, wanted: string): string {
       .trimEnd()}${suffix}`;
     if (!taken(name)) return name;
   }
-}
-
-function sameName(one: string, other: string): boolean {
-  return one.toLowerCase() === other.toLowerCase();
 }
 
 function accept(roster: Roster, id: string): RosterResult {

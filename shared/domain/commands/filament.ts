@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { lowerCase, upperCase } from '../letter-case.ts';
 import { Density, Diameter, Mg, PositiveMg, Price, Temperature } from '../quantities.ts';
 import { Id, line, requiredLine } from '../text.ts';
 
@@ -6,15 +7,12 @@ import { Id, line, requiredLine } from '../text.ts';
  * Any word for a material, kept in capitals so that `pla` and `PLA` are one. In capitals it may be longer (ß): its length
  * is looked at then, so that what was let in once is let in again.
  */
-export const MaterialName = z
-  .string()
-  .transform((text) => text.toUpperCase())
-  .pipe(requiredLine(40));
+export const MaterialName = z.string().transform(upperCase).pipe(requiredLine(40));
 
 export const Hex = z
   .string()
   .regex(/^#[0-9a-fA-F]{6}$/, 'must be a colour like #1a2b3c')
-  .transform((hex) => hex.toLowerCase());
+  .transform(lowerCase);
 const MAX_COLOURS = 8;
 
 const maker = line(80);

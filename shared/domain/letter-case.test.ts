@@ -1,0 +1,33 @@
+import { createHash } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { MaterialName } from './commands/filament.ts';
+import { colourKey } from './free-grams.ts';
+import { lowerCase, upperCase } from './letter-case.ts';
+import { productKey } from './products.ts';
+import { sameText } from './text.ts';
+
+const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
+
+describe('letter case', () => {
+  it('is that of Unicode 15.1 for every code point', () => {
+    const all = Array.from({ length: 0x110000 }, (_, point) => `${String.fromCodePoint(point)} `).join('');
+    // What `toLowerCase` and `toUpperCase` make of them in Electron 33, which has that version.
+    expect(sha256(lowerCase(all))).toBe('25ae5c2d5cc51d50ce338c40c1dd503298a3d216549ba8a2d11047e7fd2d2bcb');
+    expect(sha256(upperCase(all))).toBe('b0fceeb5c33344a089580f03b81964fa4b828153f3be7dc288551be8336697a5');
+  });
+
+  it.each(['Weiß', 'Żółty', 'İnci', 'Белый 白', 'ΜΠΛΕ ΟΥΡΑΝΟΣ', 'ΟΥΡΑΝΟ\u0301Σ', 'Α.Σ.', 'PLA+ 🌈 – Silk'])(
+    'is what everybody expects of "%s"',
+    (text) => {
+      expect([lowerCase(text), upperCase(text)]).toEqual([text.toLowerCase(), text.toUpperCase()]);
+    },
+  );
+
+  it('leaves alone in the rules what got another case only later', () => {
+    const [small, capital] = ['\u019b', '\ua7dc'];
+    expect(MaterialName.parse(`pla ${small}`)).toBe(`PLA ${small}`);
+    expect(sameText(small, capital)).toBe(false);
+    expect(colourKey('PLA', capital)).toContain(capital);
+    expect(productKey({ material: 'PLA', maker: capital, colour: capital })).not.toContain(small);
+  });
+});
