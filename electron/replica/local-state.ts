@@ -13,7 +13,7 @@ import { ApplyQueue } from './apply-queue.ts';
 import { isLarge, Machine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
-import { loadSnapshot, Snapshotter } from './snapshots.ts';
+import { Snapshotter } from './snapshots.ts';
 
 export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 'roster'> &
   Readonly<{
@@ -36,7 +36,6 @@ type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEnt
 const NO_STEPS = [].values();
 
 export class LocalState {
-  readonly #storage: Storage;
   readonly #on: LocalStateEvents;
   readonly #every: StateTiming;
   readonly #queue: ApplyQueue;
@@ -47,7 +46,6 @@ export class LocalState {
   #batch: { from: Index; changes: Change[]; filings: Filing[] } | null = null;
 
   constructor(storage: Storage, every: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
-    this.#storage = storage;
     this.#on = on;
     this.#every = every;
     this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on);
@@ -123,10 +121,9 @@ export class LocalState {
   /** Storage gives its newest snapshot: that asked for, or one that came in since. */
   async #restore({ index }: SnapshotMeta, goOn: () => boolean): Promise<void> {
     if (index <= this.#machine.index) return;
-    const machine = await loadSnapshot(this.#storage, goOn);
+    const machine = await this.#snapshots.load(goOn);
     if (machine === null) return;
     this.#machine = machine;
-    this.#snapshots.installed(machine.index);
     this.#batch = null;
     this.#on.reset();
   }

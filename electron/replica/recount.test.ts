@@ -8,7 +8,7 @@ import { keyItem } from './keys.ts';
 import { Machine } from './machine.ts';
 import { isPlainRow, plainItem, plainKey } from './plain-lines.ts';
 import { parseRecord } from './records.ts';
-import { type KnownSegments, Recount } from './recount.ts';
+import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
 import { rowItem } from './row-digest.ts';
 import { bodiesOf, logOf } from './testing/logs.ts';
 import { addPrinter } from './testing/workplace.ts';
@@ -85,11 +85,17 @@ describe('a segment that was checked before', () => {
     expect(() => count(lines.toSpliced(other, 1), known)).toThrow(StateError);
   });
 
-  it('is checked anew where a single letter of it is another', () => {
-    const lines = recordsOf(bodies);
-    const known: KnownSegments = new Map();
-    count(lines, known);
-    const changed = lines.map((line) => line.replace(/("bytes":".{40})./, (_, start: string) => `${start}!`));
-    expect(() => count(changed, known)).toThrow(StateError);
-  });
+  it.each(['written', 'loaded'])(
+    'is checked anew where a single letter of it is another than was %s',
+    (how) => {
+      const lines = recordsOf(bodies);
+      const known: KnownSegments = new Map();
+      if (how === 'written') count(lines, known);
+      else for (const line of lines) noteLoaded(known, line);
+      const changed = lines.map((line) =>
+        line.replace(/("bytes":".{40})./, (_, start: string) => `${start}!`),
+      );
+      expect(() => count(changed, known)).toThrow(StateError);
+    },
+  );
 });

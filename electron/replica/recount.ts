@@ -2,6 +2,7 @@
  * What the records of a snapshot amount to, read as whoever loads it will read them, but without becoming a state: a
  * snapshot is checked while it is written, in the room of one record at a time.
  */
+import { crc32 } from 'node:zlib';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName } from '../../shared/domain/model.ts';
 import { FIRST_VERSION } from '../../shared/domain/versions.ts';
@@ -17,8 +18,25 @@ import { sessionItems } from './sessions.ts';
 
 /** A full segment that was found to hold what it says. `item`: its hash in the digest. */
 type Segment = Readonly<{ archive: ArchiveName; first: number; count: number; item: string }>;
-/** By the hash of its line: a segment never changes, and every snapshot after the first holds nearly the same. */
-export type KnownSegments = Map<string, Segment>;
+/**
+ * Those that need not be unpacked, by `nameOf` their line: a segment never changes, and every snapshot holds nearly the same as
+ * the one before. Null: it came in a snapshot, with which it was checked.
+ */
+export type KnownSegments = Map<string, Segment | null>;
+
+const PLACE = /^\["segment",\{"archive":"(\w+)","first":(\d+),/;
+
+/** Where a segment stands, and a checksum of its line against faults of memory. Null: the line is of something else. */
+function nameOf(line: string): string | null {
+  const place = PLACE.exec(line);
+  return place && `${place[1]} ${place[2]} ${crc32(line)}`;
+}
+
+/** To be told each line of a snapshot that is loaded: else the next one that is written unpacks the whole history. */
+export function noteLoaded(known: KnownSegments, line: string): void {
+  const name = nameOf(line);
+  if (name !== null && !known.has(name)) known.set(name, null);
+}
 
 export class Recount {
   readonly #known: KnownSegments;
@@ -55,10 +73,11 @@ export class Recount {
         return;
       case 'segment': {
         const { archive, segment } = record;
-        assertWhole(archive, segment);
+        const name = nameOf(line);
+        if (name === null || !this.#known.has(name)) assertWhole(archive, segment);
         const { first, count } = segment;
         const known = { archive, first, count, item: hashOf(segmentItem(archive, segment)) };
-        this.#known.set(hashOf(line), known);
+        if (name !== null) this.#known.set(name, known);
         return this.#takeSegment(known);
       }
       case 'archived':
@@ -75,9 +94,9 @@ export class Recount {
       this.#count(item);
       return true;
     }
-    const segment = line.startsWith('["segment"') ? this.#known.get(hashOf(line)) : undefined;
-    if (segment !== undefined) this.#takeSegment(segment);
-    return segment !== undefined;
+    const segment = this.#known.get(nameOf(line) ?? '') ?? null;
+    if (segment !== null) this.#takeSegment(segment);
+    return segment !== null;
   }
 
   #takeSegment({ archive, first, count, item }: Segment): void {

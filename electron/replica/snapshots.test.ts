@@ -5,9 +5,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import { Machine } from './machine.ts';
+import { assertWhole } from './segments.ts';
 import { loadSnapshot, Snapshotter, writeSnapshot } from './snapshots.ts';
 import { bodiesOf, logOf, stateOf } from './testing/logs.ts';
 import { MemoryStorage } from './testing/memory-storage.ts';
+import { addPrinter } from './testing/workplace.ts';
+
+vi.mock('./segments.ts', { spy: true });
 
 const always = () => true;
 
@@ -123,6 +127,27 @@ describe('a snapshot', () => {
     await expect.poll(() => storage.dropped).toBe(9);
     expect(compacted).toEqual([3, 9]);
     await snapshots.stop();
+  });
+
+  it('unpacks none of the history that came in the one before, also after a start', async () => {
+    const storage = new MemoryStorage();
+    const log = logOf(bodiesOf(Array.from({ length: 900 }, (_, n) => addPrinter(`model ${n}`))));
+    const before = new Machine();
+    for (const entry of log.slice(0, -1)) before.apply(entry);
+    vi.mocked(assertWhole).mockClear();
+    await writeSnapshot(storage, before.freeze(), always);
+    expect(assertWhole).toHaveBeenCalledTimes(2);
+
+    const every = { snapshotEntries: 1, snapshotBytes: Infinity };
+    const snapshots = new Snapshotter(storage, every, before.index, {
+      compacted: () => undefined,
+      failed: (cause) => expect.fail(String(cause)),
+    });
+    const machine = (await snapshots.load(always))!;
+    machine.apply(log.at(-1)!);
+    snapshots.consider(machine);
+    await expect.poll(() => storage.dropped).toBe(log.length);
+    expect(assertWhole).toHaveBeenCalledTimes(2);
   });
 
   it('is taken after a tenth of them where the shop is at rest', async () => {

@@ -5,7 +5,7 @@ import type { Storage } from '../storage/types.ts';
 import type { Frozen } from './machine.ts';
 import { Machine } from './machine.ts';
 import type { Timing } from './options.ts';
-import { type KnownSegments, Recount } from './recount.ts';
+import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
 
 /** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
 const SLICE_RECORDS = 200;
@@ -73,9 +73,14 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
  * A machine at the state of the newest snapshot in storage.
  *
  * @param goOn asked after each slice; false gives up, and the result is null
+ * @param known takes in its segments
  * @throws NewerSnapshotError, StateError, StorageError
  */
-export async function loadSnapshot(storage: Storage, goOn: () => boolean): Promise<Machine | null> {
+export async function loadSnapshot(
+  storage: Storage,
+  goOn: () => boolean,
+  known: KnownSegments = new Map(),
+): Promise<Machine | null> {
   const machine = new Machine();
   let sliceEnd = performance.now() + SLICE_MS;
   const isDue = () => performance.now() >= sliceEnd;
@@ -87,6 +92,7 @@ export async function loadSnapshot(storage: Storage, goOn: () => boolean): Promi
   for await (const records of storage.readSnapshot()) {
     for (const record of records) {
       machine.restore(record);
+      noteLoaded(known, record);
       if (isDue() && !(await goesOnAfterTurn())) return null;
     }
   }
@@ -139,10 +145,13 @@ export class Snapshotter {
     return this.#index;
   }
 
-  /** A snapshot of another node's is in place. */
-  installed(index: Index): void {
-    this.#index = Math.max(this.#index, index);
+  /** A machine at the newest snapshot in storage, this node's or another's; for the rest as `loadSnapshot`. */
+  async load(goOn: () => boolean): Promise<Machine | null> {
+    const machine = await loadSnapshot(this.#storage, goOn, this.#knownSegments);
+    if (machine === null) return null;
+    this.#index = Math.max(this.#index, machine.index);
     this.#bytes = 0;
+    return machine;
   }
 
   /** An entry of this size was applied. */
