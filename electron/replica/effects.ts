@@ -33,10 +33,14 @@ export function carryOut(parts: Parts, effect: Effect): void {
       return parts.leadership(effect.leader, effect.term);
     case 'sendSnapshotChunk':
       return later(parts, readChunk(storage, effect), (message) => {
-        if (message !== null) links.send(effect.to, { type: 'raft', message }, 'bulk');
+        if (message === 'damaged') state.renewSnapshot();
+        else if (message !== null) links.send(effect.to, { type: 'raft', message }, 'bulk');
       });
     case 'storeSnapshotChunk':
-      return later(parts, storeChunk(storage, effect), (input) => driver.input(input));
+      return later(parts, storeChunk(storage, effect), (input) => {
+        if (input.type === 'snapshotRejected') parts.dropped('snapshot rejected');
+        driver.input(input);
+      });
     case 'healed':
       return later(parts, storage.healed(), parts.status);
     case 'dropped':

@@ -27,6 +27,7 @@ it('goes on where two snapshots came in so fast that loading the first gives the
     applied: () => undefined,
     behind: () => undefined,
     compacted: () => undefined,
+    dropped: () => undefined,
     failed: (cause) => failures.push(cause),
   });
   state.restore(metas[0]!);

@@ -13,9 +13,10 @@ import { ApplyQueue } from './apply-queue.ts';
 import { isLarge, Machine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
-import { Snapshotter } from './snapshots.ts';
+import { type SnapshotEvents, Snapshotter } from './snapshotter.ts';
 
 export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 'roster'> &
+  SnapshotEvents &
   Readonly<{
     /** The command of this session and number was applied, or came too late to be. */
     outcome: (session: string, seq: number, outcome: Outcome, index: Index) => void;
@@ -25,9 +26,6 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
     applied: (index: Index) => void;
     /** Whether more is to be applied than this node should hold: told when it changes. */
     behind: (behind: boolean) => void;
-    /** A snapshot of this state is durable. */
-    compacted: (snapshot: SnapshotMeta) => void;
-    failed: (cause: unknown) => void;
   }>;
 
 type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
@@ -83,6 +81,11 @@ export class LocalState {
   /** There is nothing else to do: whoever starts this workstation again is to wait for little. */
   rest(): void {
     this.#snapshots.consider(this.#machine, 'at rest');
+  }
+
+  /** The file of the newest snapshot has gone bad. */
+  renewSnapshot(): void {
+    this.#snapshots.renew(this.#machine);
   }
 
   /** Stops after the slice under way, gives up a snapshot that is being written, and resolves then. */

@@ -37,7 +37,7 @@ export type Parts = Readonly<{
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
-  /** A message broke the protocol. */
+  /** A message broke the protocol, or a snapshot came to nothing. */
   dropped: (reason: string) => void;
   /** Something that people may want to see changed. */
   status: () => void;
@@ -135,6 +135,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     applied: (index) => outbox.applied(index),
     behind: (behind) => driver.input({ type: 'behind', behind }),
     compacted: (snapshot) => driver.input({ type: 'compacted', snapshot }),
+    dropped,
     failed,
   });
   const committed = new Committed(

@@ -202,6 +202,22 @@ describe('a node', () => {
     expect(shop.node(away!).running.status().digest).toBe(shop.node(leader).running.status().digest);
   });
 
+  it('whose snapshot has gone bad takes another for who needs it', async () => {
+    const shop = await openShop({ snapshotEntries: 100, keepBehindSnapshot: 10 });
+    const { running, storage } = shop.node(await shop.ready());
+    const [away] = shop.followers();
+    await shop.stop(away!);
+    await shop.settled(
+      Promise.all(Array.from({ length: 150 }, (_, n) => running.submit(addPrinter(`${n}`)))),
+    );
+    await shop.run(500);
+    storage.rotten = storage.snapshot;
+    await shop.start(away!);
+    await shop.run(2_000);
+    expect(running.status().drops).toMatchObject({ 'own snapshot damaged': 1 });
+    expect(shop.node(away!).running.status().digest).toBe(running.status().digest);
+  });
+
   describe('that has too much to apply', () => {
     /** One of three that does not get to applying what comes in, and the leader, with which it writes. */
     async function slowOne() {

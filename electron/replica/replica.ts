@@ -58,7 +58,7 @@ export class Replica {
   readonly #parts: Parts;
   readonly #stamps: Stamps;
   readonly #leadership: Leadership;
-  /** How often the core dropped a message, by reason. */
+  /** How often a message or a snapshot was dropped, by reason. */
   readonly #dropped = new Map<string, number>();
   /** Ms since `#beat`. */
   #sinceBeat = 0;

@@ -1,14 +1,20 @@
 /** Carries the bytes of snapshots between storage and the core, which decides what goes where. */
 import type { Effect, Input, Message } from '../raft/types.ts';
+import { DamagedSnapshotError } from '../storage/errors.ts';
 import type { Storage } from '../storage/types.ts';
 
-/** The message that the core wants sent, or null: a newer snapshot took its place, and the core asks again. */
+/** The message that the core wants sent. Without one the core asks again: a newer snapshot took its place (null), or has to. */
 export async function readChunk(
   storage: Storage,
   { term, snapshot, offset }: Extract<Effect, { type: 'sendSnapshotChunk' }>,
-): Promise<Message | null> {
-  const chunk = await storage.readSnapshotChunk(snapshot, offset);
-  return chunk && { type: 'snapshotChunk', term, snapshot, offset, ...chunk };
+): Promise<Message | 'damaged' | null> {
+  try {
+    const chunk = await storage.readSnapshotChunk(snapshot, offset);
+    return chunk && { type: 'snapshotChunk', term, snapshot, offset, ...chunk };
+  } catch (cause) {
+    if (cause instanceof DamagedSnapshotError) return 'damaged';
+    throw cause;
+  }
 }
 
 /** Stores what came in; the result is the core's next input. */

@@ -3,10 +3,12 @@ import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
+import { SnapshotTooLargeError } from '../storage/errors.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import { Machine } from './machine.ts';
 import { assertWhole } from './segments.ts';
-import { loadSnapshot, Snapshotter, writeSnapshot } from './snapshots.ts';
+import { loadSnapshot, writeSnapshot } from './snapshots.ts';
+import { Snapshotter } from './snapshotter.ts';
 import { bodiesOf, logOf, stateOf } from './testing/logs.ts';
 import { MemoryStorage } from './testing/memory-storage.ts';
 import { addPrinter } from './testing/workplace.ts';
@@ -114,6 +116,7 @@ describe('a snapshot', () => {
     const every = { snapshotEntries: 3, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, every, 0, {
       compacted: ({ index }) => compacted.push(index),
+      dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = new Machine();
@@ -141,6 +144,7 @@ describe('a snapshot', () => {
     const every = { snapshotEntries: 1, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, every, before.index, {
       compacted: () => undefined,
+      dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = (await snapshots.load(always))!;
@@ -150,11 +154,36 @@ describe('a snapshot', () => {
     expect(assertWhole).toHaveBeenCalledTimes(2);
   });
 
+  it('that finds no room is counted, and tried again after as many entries once more', async () => {
+    const storage = new MemoryStorage();
+    storage.failure = new SnapshotTooLargeError('The disk is full.');
+    const told: (string | number)[] = [];
+    const snapshots = new Snapshotter(storage, { snapshotEntries: 3, snapshotBytes: Infinity }, 0, {
+      compacted: ({ index }) => told.push(index),
+      dropped: (reason) => told.push(reason),
+      failed: (cause) => expect.fail(String(cause)),
+    });
+    const machine = new Machine();
+    const log = logOf(Array.from({ length: 5 }, (_, n) => ({ type: 'open', node: `${n}`, session: `${n}` })));
+    const apply = (entries: typeof log) => {
+      for (const entry of entries) {
+        machine.apply(entry);
+        snapshots.consider(machine);
+      }
+    };
+    apply(log.slice(0, 3));
+    await expect.poll(() => told).toEqual(['no room for a snapshot']);
+    storage.failure = null;
+    apply(log.slice(3));
+    await expect.poll(() => told).toEqual(['no room for a snapshot', 6]);
+  });
+
   it('is taken after a tenth of them where the shop is at rest', async () => {
     const storage = new MemoryStorage();
     const every = { snapshotEntries: 30, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, every, 0, {
       compacted: () => undefined,
+      dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = new Machine();
@@ -177,6 +206,7 @@ describe('a snapshot', () => {
     const every = { snapshotEntries: 1_000, snapshotBytes: 5_000 };
     const snapshots = new Snapshotter(storage, every, 0, {
       compacted: () => undefined,
+      dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = new Machine();
@@ -197,6 +227,7 @@ describe('a snapshot', () => {
     const taken: number[] = [];
     const snapshots = new Snapshotter(storage, { snapshotEntries: 1_000, snapshotBytes: 1 }, 0, {
       compacted: ({ index }) => taken.push(index),
+      dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = new Machine();

@@ -1,10 +1,8 @@
 /** Takes and loads snapshots of the state machine, slice by slice, while everything else goes on. */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { Index, SnapshotMeta } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
 import type { Frozen } from './machine.ts';
 import { Machine } from './machine.ts';
-import type { Timing } from './options.ts';
 import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
 
 /** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
@@ -100,97 +98,4 @@ export async function loadSnapshot(
   while (hashing.next().done !== true) if (isDue() && !(await goesOnAfterTurn())) return null;
   machine.restored();
   return machine;
-}
-
-/** At rest a tenth of the entries will do: those that no snapshot covers are applied anew at the next start. */
-const AT_REST = 10;
-
-type SnapshotEvery = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
-
-/**
- * Takes a snapshot every so many entries or bytes of them, one at a time, and drops the log that it covers. Of bytes
- * it takes as many as the state has at least: a large state is not written, nor sent to who lacks it, over and over.
- */
-export class Snapshotter {
-  readonly #storage: Storage;
-  readonly #every: SnapshotEvery;
-  readonly #on: Readonly<{
-    compacted: (snapshot: SnapshotMeta) => void;
-    failed: (cause: unknown) => void;
-  }>;
-  readonly #knownSegments: KnownSegments = new Map();
-  #index: Index;
-  /** Of the entries that were applied since the newest one was begun. */
-  #bytes = 0;
-  /** Of the newest one that was taken here, in characters. */
-  #size = 0;
-  #busy: Promise<void> | null = null;
-  #stopped = false;
-
-  /** @param index of the newest snapshot in storage */
-  constructor(
-    storage: Storage,
-    every: SnapshotEvery,
-    index: Index,
-    on: Readonly<{ compacted: (snapshot: SnapshotMeta) => void; failed: (cause: unknown) => void }>,
-  ) {
-    this.#storage = storage;
-    this.#every = every;
-    this.#index = index;
-    this.#on = on;
-  }
-
-  /** What the newest snapshot covers. */
-  get index(): Index {
-    return this.#index;
-  }
-
-  /** A machine at the newest snapshot in storage, this node's or another's; for the rest as `loadSnapshot`. */
-  async load(goOn: () => boolean): Promise<Machine | null> {
-    const machine = await loadSnapshot(this.#storage, goOn, this.#knownSegments);
-    if (machine === null) return null;
-    this.#index = Math.max(this.#index, machine.index);
-    this.#bytes = 0;
-    return machine;
-  }
-
-  /** An entry of this size was applied. */
-  applied(bytes: number): void {
-    this.#bytes += bytes;
-  }
-
-  /** Starts a snapshot if it is time for one and none is under way: sooner where that keeps nobody waiting. */
-  consider(machine: Machine, when: 'at work' | 'at rest' = 'at work'): void {
-    const { snapshotEntries, snapshotBytes } = this.#every;
-    const entries = when === 'at rest' ? snapshotEntries / AT_REST : snapshotEntries;
-    const isLarge = this.#bytes >= Math.max(snapshotBytes, this.#size);
-    const isTime = machine.index - this.#index >= entries || isLarge;
-    if (!isTime || this.#stopped || this.#busy !== null) return;
-    this.#bytes = 0;
-    this.#busy = this.#take(machine.freeze());
-  }
-
-  /** Gives up what is under way and resolves then. */
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    await this.#busy;
-  }
-
-  async #take(frozen: Frozen): Promise<void> {
-    try {
-      const goOn = () => !this.#stopped;
-      const written = await writeSnapshot(this.#storage, frozen, goOn, this.#knownSegments);
-      if (written !== null) {
-        const { meta } = frozen;
-        this.#size = written.characters;
-        this.#index = Math.max(this.#index, meta.index);
-        this.#on.compacted(meta);
-        await this.#storage.dropThrough(meta.index);
-      }
-      this.#busy = null;
-    } catch (cause) {
-      // #busy stays set: a store whose write failed takes no more.
-      this.#on.failed(cause);
-    }
-  }
 }

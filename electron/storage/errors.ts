@@ -27,6 +27,16 @@ export class FullError extends StorageError {
   override name = 'FullError';
 }
 
+/** A snapshot did not fit and was given up. Nothing is in doubt: the log goes on. */
+export class SnapshotTooLargeError extends FullError {
+  override name = 'SnapshotTooLargeError';
+}
+
+/** A snapshot's file is not what was written; the message says which one and what is wrong. */
+export class DamagedSnapshotError extends StorageError {
+  override name = 'DamagedSnapshotError';
+}
+
 /** Another process uses the data folder. */
 export class LockedError extends StorageError {
   override name = 'LockedError';
@@ -38,14 +48,14 @@ export function errorCode(error: unknown): string {
   return typeof error.code === 'string' ? error.code : '';
 }
 
+/** Whether the system said that no room is left. */
+export const isFull = (error: unknown): boolean => ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
+
 /** Turns whatever was thrown while doing something in `directory` into a `StorageError`. */
 export function toStorageError(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
+  if (isFull(cause)) return new FullError(trouble('full', { directory }), { cause });
   switch (errorCode(cause)) {
-    case 'ENOSPC':
-    case 'EDQUOT':
-    case 'EFBIG':
-      return new FullError(trouble('full', { directory }), { cause });
     case 'EROFS':
     case 'EACCES':
     case 'EPERM':

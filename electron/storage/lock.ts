@@ -40,8 +40,8 @@ export async function lockDirectory(directory: string): Promise<Lock> {
 async function lockByFile(directory: string): Promise<Lock> {
   const me = await myself();
   const temporary = join(directory, `lock.${process.pid}.${randomUUID()}`);
-  await writeFile(temporary, JSON.stringify(me), { flag: 'wx' });
   try {
+    await writeFile(temporary, JSON.stringify(me), { flag: 'wx' });
     for (;;) {
       const highest = Math.max(0, ...(await numbers(directory)));
       if (highest > 0) await assertFree(directory, join(directory, `lock-${highest}`));

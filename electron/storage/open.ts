@@ -72,7 +72,7 @@ async function start(directory: string, before: Found, segmentBytes: number): Pr
   const segments = scan.segments.filter(({ documents }) => documents > 0);
   const lastWrite = scan.lastWrite ?? 0;
   const log = await Log.open(places.log, segmentBytes, { segments, lastIndex, lastWrite, superseded });
-  const snapshots = new Snapshots(places.snapshots, newest, () => log.supersede());
+  const snapshots = new Snapshots(directory, newest, () => log.supersede());
   const opened = { hardState, snapshot, entries, damaged: marked !== null, findings: marked ?? [] };
   return new Store(directory, opened, log, snapshots);
 }

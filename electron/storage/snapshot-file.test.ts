@@ -2,7 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { createSnapshotFile, DamagedSnapshotError, readSnapshotFile } from './snapshot-file.ts';
+import { DamagedSnapshotError } from './errors.ts';
+import { createSnapshotFile, readSnapshotFile } from './snapshot-file.ts';
 import { emptyDirectory, meta } from './storage.fixture.ts';
 
 const KB = 1024;

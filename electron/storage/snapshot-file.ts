@@ -10,22 +10,18 @@ import { z } from 'zod';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
 import { snapshotMeta } from './document.ts';
-import { NewerFormatError, StorageError } from './errors.ts';
+import { DamagedSnapshotError, NewerFormatError, StorageError } from './errors.ts';
 import { LineWriter } from './line-writer.ts';
-import type { SnapshotWriter } from './types.ts';
+import type { Chunk, SnapshotWriter } from './types.ts';
 
 const SNAPSHOT_FORMAT = 1;
 const KIND = 'snapshot';
 const MAX_SLICE_RECORDS = 500;
 const READ_BYTES = 128 * 1024;
+const CHUNK_BYTES = 128 * 1024;
 const NEWLINE = 0x0a;
 /** A received file may be anything: no line of ours comes near this. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
-
-/** The file is not what was written; the message says which one and what is wrong. */
-export class DamagedSnapshotError extends StorageError {
-  override name = 'DamagedSnapshotError';
-}
 
 /** Of a file that was found whole: what it is a snapshot of, and the CRC-32 of all that its SHA-256 covers. */
 export type Verified = Readonly<{ meta: SnapshotMeta; crc: number }>;
@@ -89,6 +85,19 @@ export async function verifySnapshotFile(path: string): Promise<Verified> {
   for (;;) {
     const { done, value } = await pieces.next();
     if (done === true) return value;
+  }
+}
+
+/** So much of the file as travels in one message; `done` with its last byte. Null: it has no such byte. */
+export async function readFileChunk(path: string, offset: number): Promise<Chunk | null> {
+  const handle = await open(path, 'r');
+  try {
+    const { size } = await handle.stat();
+    if (!Number.isSafeInteger(offset) || offset < 0 || offset > size) return null;
+    const { buffer, bytesRead } = await handle.read(Buffer.alloc(CHUNK_BYTES), 0, CHUNK_BYTES, offset);
+    return { data: buffer.subarray(0, bytesRead), done: offset + bytesRead === size };
+  } finally {
+    await handle.close();
   }
 }
 

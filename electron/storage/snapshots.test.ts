@@ -1,10 +1,16 @@
 import { existsSync } from 'node:fs';
-import { type FileHandle, open, readdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
+import { type FileHandle, open, readdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { seal } from './checksum.ts';
-import { FullError, NewerFormatError, StorageError } from './errors.ts';
+import {
+  DamagedSnapshotError,
+  FullError,
+  NewerFormatError,
+  SnapshotTooLargeError,
+  StorageError,
+} from './errors.ts';
 import { layout } from './files.ts';
 import { GATHERED_BYTES } from './line-writer.ts';
 import { openStorage } from './open.ts';
@@ -12,6 +18,7 @@ import {
   appendEach,
   emptyDirectory,
   entries,
+  flip,
   meta,
   recordsOf,
   small,
@@ -93,7 +100,7 @@ describe('a snapshot', () => {
   });
 
   it.runIf(existsSync('/dev/full'))(
-    'that finds the disk full while it is written ends all writing, and leaves the one before',
+    'that finds the disk full while it is written is given up and leaves the one before; the log goes on',
     async () => {
       const directory = await emptyDirectory();
       await using(directory, async (storage) => {
@@ -101,11 +108,13 @@ describe('a snapshot', () => {
         await takeSnapshot(storage, meta(3, 1), ['three']);
         await symlink('/dev/full', join(layout(directory).snapshots, 'writing-2.tmp'));
         const writer = await storage.createSnapshot(meta(7, 1));
-        await expect(writer.write(['x'.repeat(GATHERED_BYTES)])).rejects.toThrow(FullError);
-        await expect(writer.commit()).rejects.toThrow(StorageError);
-        await expect(appendEach(storage, entries(10, 10, 1))).rejects.toThrow(StorageError);
+        await expect(writer.write(['x'.repeat(GATHERED_BYTES)])).rejects.toThrow(SnapshotTooLargeError);
+        await symlink('/dev/full', join(layout(directory).snapshots, 'writing-3.tmp'));
+        await expect(takeSnapshot(storage, meta(8, 1), ['short'])).rejects.toThrow(SnapshotTooLargeError);
+        expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
+        await appendEach(storage, entries(10, 10, 1));
       });
-      expect((await using(directory)).snapshot).toEqual(meta(3, 1));
+      expect(await using(directory)).toMatchObject({ snapshot: meta(3, 1), entries: entries(4, 10, 1) });
       expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
     },
   );
@@ -165,8 +174,8 @@ describe('a snapshot on its way to another node', () => {
     }
   }
 
-  async function sender(): Promise<Storage> {
-    const storage = await openStorage(await emptyDirectory(), small);
+  async function sender(directory?: string): Promise<Storage> {
+    const storage = await openStorage(directory ?? (await emptyDirectory()), small);
     await appendEach(storage, entries(1, 4, 2));
     await takeSnapshot(storage, meta(4, 2), records);
     return storage;
@@ -260,6 +269,56 @@ describe('a snapshot on its way to another node', () => {
     });
     await from.close();
   });
+
+  async function send(from: Storage, to: Storage): Promise<string> {
+    let answer = 'nothing';
+    for await (const { offset, data, done } of chunks(from, meta(4, 2))) {
+      answer = await to.storeSnapshotChunk(meta(4, 2), offset, data, done);
+      if (answer === 'rejected') break;
+    }
+    return answer;
+  }
+
+  it('that has gone bad is sent once at most, and can be taken anew', async () => {
+    const directory = await emptyDirectory();
+    const from = await sender(directory);
+    await flip(join(layout(directory).snapshots, '4-2.snap'), 200_000, 1);
+    await using(await emptyDirectory(), async (to) => {
+      expect(await send(from, to)).toBe('rejected');
+      await expect(send(from, to)).rejects.toThrow(DamagedSnapshotError);
+      await expect(send(from, to)).rejects.toThrow(DamagedSnapshotError);
+      await takeSnapshot(from, meta(4, 2), records);
+      expect(await send(from, to)).toBe('installed');
+    });
+    await from.close();
+  });
+
+  it('whose file is gone is damaged', async () => {
+    const directory = await emptyDirectory();
+    const from = await sender(directory);
+    await rm(join(layout(directory).snapshots, '4-2.snap'));
+    await expect(from.readSnapshotChunk(meta(4, 2), 0)).rejects.toThrow(DamagedSnapshotError);
+    await from.close();
+  });
+
+  it.runIf(existsSync('/dev/full'))(
+    'that finds the disk full gets the reserve, and begins anew',
+    async () => {
+      const [from, directory] = [await sender(), await emptyDirectory()];
+      await using(directory, async (to) => {
+        await symlink('/dev/full', join(layout(directory).snapshots, 'incoming.tmp'));
+        expect(existsSync(layout(directory).reserve)).toBe(true);
+        expect(await send(from, to)).toBe('rejected');
+        expect(existsSync(layout(directory).reserve)).toBe(false);
+        expect(await send(from, to)).toBe('installed');
+
+        await symlink('/dev/full', join(layout(directory).snapshots, 'incoming.tmp'));
+        await expect(send(from, to)).rejects.toThrow(FullError);
+        expect(await snapshotFiles(directory)).toEqual(['4-2.snap']);
+      });
+      await from.close();
+    },
+  );
 
   it('of a newer format is refused with a sentence, and the node goes on', async () => {
     await using(await emptyDirectory(), async (to) => {

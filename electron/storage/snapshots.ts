@@ -4,16 +4,17 @@ import { open, rename } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SnapshotMeta } from '../raft/types.ts';
-import { errorCode } from './errors.ts';
-import { fsyncDirectory, listDirectory, removeFile } from './files.ts';
+import { DamagedSnapshotError, errorCode, isFull, SnapshotTooLargeError } from './errors.ts';
+import { fsyncDirectory, layout, listDirectory, removeFile } from './files.ts';
+import { releaseReserve } from './reserve.ts';
 import {
   createSnapshotFile,
-  DamagedSnapshotError,
+  readFileChunk,
   readSnapshotFile,
   type Verified,
   verifySnapshotFile,
 } from './snapshot-file.ts';
-import type { SnapshotWriter } from './types.ts';
+import type { Chunk, SnapshotWriter } from './types.ts';
 
 /** What lies in the directory. Damaged ones are newer than `newest`. */
 export type SnapshotScan = Readonly<{
@@ -22,7 +23,6 @@ export type SnapshotScan = Readonly<{
 }>;
 
 const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
-const CHUNK_BYTES = 128 * 1024;
 /**
  * What comes in has to be on the disk only at its end: a transfer does not outlive a crash. It is synced on the way so that no
  * sync has much to do, for which a write to the log would wait.
@@ -65,11 +65,19 @@ export async function tidySnapshots(directory: string, newest: SnapshotMeta | nu
   }
 }
 
-/** Without `crc`: it was written here since the start. */
-type Kept = Readonly<{ meta: SnapshotMeta; crc?: number }>;
+type Kept = {
+  readonly meta: SnapshotMeta;
+  /** Absent: it was written here since the start. */
+  readonly crc?: number;
+  /** Its last byte was sent since it was looked at. */
+  wasSent?: boolean;
+  /** The last look at it; rejects where it has gone bad. */
+  looked?: Promise<unknown>;
+};
 type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size: number; synced: number };
 
 export class Snapshots {
+  readonly #data: string;
   readonly #directory: string;
   readonly #installed: (meta: SnapshotMeta) => void;
   #newest: Kept | null;
@@ -78,9 +86,13 @@ export class Snapshots {
   readonly #writers = new Set<SnapshotWriter>();
   #settling: Promise<void> = Promise.resolve();
 
-  /** @param installed told of each snapshot that came from another node, once it is in place */
-  constructor(directory: string, newest: Verified | null, installed: (meta: SnapshotMeta) => void) {
-    this.#directory = directory;
+  /**
+   * @param data the data directory
+   * @param installed told of each snapshot that came from another node, once it is in place
+   */
+  constructor(data: string, newest: Verified | null, installed: (meta: SnapshotMeta) => void) {
+    this.#data = data;
+    this.#directory = layout(data).snapshots;
     this.#newest = newest;
     this.#installed = installed;
   }
@@ -100,33 +112,50 @@ export class Snapshots {
       this.#writers.delete(writer);
       await removeFile(path);
     };
-    const writer = await createSnapshotFile(path, meta, settle, discard);
+    const tooLarge = (cause: unknown) =>
+      new SnapshotTooLargeError(trouble('full', { directory: this.#data }), { cause });
+    const writer: SnapshotWriter = await createSnapshotFile(path, meta, settle, discard).catch(
+      (cause: unknown) => {
+        throw isFull(cause) ? tooLarge(cause) : cause;
+      },
+    );
     this.#writers.add(writer);
-    return writer;
+    const failed = async (cause: unknown) => {
+      // Once it is being put in place, nobody knows what a failure has left.
+      if (!isFull(cause) || !this.#writers.has(writer)) throw cause;
+      await writer.abort();
+      throw tooLarge(cause);
+    };
+    return {
+      write: (records) => writer.write(records).catch(failed),
+      commit: () => writer.commit().catch(failed),
+      abort: () => writer.abort(),
+    };
   }
 
   async *read(): AsyncGenerator<readonly string[]> {
     if (this.#newest !== null) yield* readSnapshotFile(this.#path(this.#newest.meta), this.#newest.crc);
   }
 
-  async chunk(meta: SnapshotMeta, offset: number): Promise<{ data: Uint8Array; done: boolean } | null> {
-    const { newest } = this;
-    if (newest?.index !== meta.index || newest.term !== meta.term) return null;
-    let handle: FileHandle;
+  async chunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null> {
+    const kept = this.#newest;
+    if (kept?.meta.index !== meta.index || kept.meta.term !== meta.term) return null;
+    const path = this.#path(meta);
     try {
-      handle = await open(this.#path(newest), 'r');
-    } catch (error) {
+      if (offset === 0) {
+        // Who has had all of it and begins anew may have found it damaged, and would for ever.
+        if (kept.wasSent === true) kept.looked = verifySnapshotFile(path);
+        kept.wasSent = false;
+        await kept.looked;
+      }
+      const chunk = await readFileChunk(path, offset);
+      if (chunk?.done === true) kept.wasSent = true;
+      return chunk;
+    } catch (cause) {
       // A newer snapshot has just taken its place.
-      if (errorCode(error) === 'ENOENT') return null;
-      throw error;
-    }
-    try {
-      const { size } = await handle.stat();
-      if (!Number.isSafeInteger(offset) || offset < 0 || offset > size) return null;
-      const { buffer, bytesRead } = await handle.read(Buffer.alloc(CHUNK_BYTES), 0, CHUNK_BYTES, offset);
-      return { data: buffer.subarray(0, bytesRead), done: offset + bytesRead === size };
-    } finally {
-      await handle.close();
+      if (this.#newest !== kept) return null;
+      if (errorCode(cause) !== 'ENOENT') throw cause;
+      throw new DamagedSnapshotError(trouble('damaged', { path }), { cause });
     }
   }
 
@@ -136,17 +165,14 @@ export class Snapshots {
     data: Uint8Array,
     done: boolean,
   ): Promise<'stored' | 'installed' | 'rejected'> {
-    if (offset === 0) await this.#begin(meta);
-    const incoming = this.#incoming;
-    if (incoming === null || !isSame(incoming.meta, meta) || incoming.size !== offset) {
+    try {
+      if (!(await this.#receive(meta, offset, data, done))) return 'rejected';
+    } catch (cause) {
+      if (!isFull(cause)) throw cause;
       await this.#stopReceiving();
-      return 'rejected';
-    }
-    await incoming.handle.writeFile(data);
-    incoming.size += data.length;
-    if (done || incoming.size - incoming.synced >= SYNC_BYTES) {
-      await incoming.handle.datasync();
-      incoming.synced = incoming.size;
+      await removeFile(this.#incomingPath());
+      if (await releaseReserve(this.#data)) return 'rejected';
+      throw cause;
     }
     return done ? await this.#install(meta) : 'stored';
   }
@@ -155,6 +181,23 @@ export class Snapshots {
   async close(): Promise<void> {
     for (const writer of this.#writers) await writer.abort();
     await this.#stopReceiving();
+  }
+
+  /** False: it does not follow what came before. */
+  async #receive(meta: SnapshotMeta, offset: number, data: Uint8Array, done: boolean): Promise<boolean> {
+    if (offset === 0) await this.#begin(meta);
+    const incoming = this.#incoming;
+    if (incoming === null || !isSame(incoming.meta, meta) || incoming.size !== offset) {
+      await this.#stopReceiving();
+      return false;
+    }
+    await incoming.handle.writeFile(data);
+    incoming.size += data.length;
+    if (done || incoming.size - incoming.synced >= SYNC_BYTES) {
+      await incoming.handle.datasync();
+      incoming.synced = incoming.size;
+    }
+    return true;
   }
 
   async #stopReceiving(): Promise<void> {

@@ -2,10 +2,10 @@
 import { trouble } from '../../shared/contract/troubles.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { removeMark } from './damage.ts';
-import { NewerFormatError, StorageError, toStorageError } from './errors.ts';
+import { NewerFormatError, SnapshotTooLargeError, StorageError, toStorageError } from './errors.ts';
 import type { Log } from './log.ts';
 import type { Snapshots } from './snapshots.ts';
-import type { Append, Opened, SnapshotWriter, Storage } from './types.ts';
+import type { Append, Chunk, Opened, SnapshotWriter, Storage } from './types.ts';
 
 export class Store implements Storage {
   readonly opened: Opened;
@@ -46,10 +46,7 @@ export class Store implements Storage {
     }
   }
 
-  async readSnapshotChunk(
-    meta: SnapshotMeta,
-    offset: number,
-  ): Promise<{ data: Uint8Array; done: boolean } | null> {
+  async readSnapshotChunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null> {
     this.#assertUsable();
     try {
       return await this.#snapshots.chunk(meta, offset);
@@ -99,8 +96,9 @@ export class Store implements Storage {
       return await working;
     } catch (cause) {
       const error = toStorageError(this.#directory, cause);
-      // Another node's newer snapshot was refused; nothing here is in doubt.
-      if (!(error instanceof NewerFormatError)) this.#failure ??= error;
+      // Another node's newer snapshot was refused, or an own one given up: nothing here is in doubt.
+      if (!(error instanceof NewerFormatError || error instanceof SnapshotTooLargeError))
+        this.#failure ??= error;
       throw error;
     } finally {
       this.#pending.delete(working);

@@ -4,6 +4,9 @@ import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
 /** What one group commit writes. See docs/architecture.md, "The log on disk". */
 export type Append = Readonly<{ hardState: HardState; firstIndex: Index; entries: readonly Entry[] }>;
 
+/** A part of a snapshot's file; `done` with its last byte. */
+export type Chunk = Readonly<{ data: Uint8Array; done: boolean }>;
+
 export type Opened = Readonly<{
   hardState: HardState;
   snapshot: SnapshotMeta | null;
@@ -25,13 +28,22 @@ export interface Storage {
   readonly opened: Opened;
   /** Appends are called one at a time, in order; each is one document and one fdatasync. */
   append(append: Append): Promise<void>;
-  /** Starts a snapshot file; it becomes the newest when `commit` resolves. */
+  /**
+   * Starts a snapshot file; it becomes the newest when `commit` resolves. Where it does not fit, this or a call of the writer
+   * rejects with `SnapshotTooLargeError`, and writing goes on.
+   */
   createSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter>;
   /** The newest durable snapshot's records, in the order in which they were written, in slices. */
   readSnapshot(): AsyncIterable<readonly string[]>;
-  /** Raw bytes of the newest snapshot for transfer; `done` with its last byte. Null: no such snapshot (any more). */
-  readSnapshotChunk(meta: SnapshotMeta, offset: number): Promise<{ data: Uint8Array; done: boolean } | null>;
-  /** Keeps a received chunk (offset 0 starts afresh). With `done`: checked, fsynced, put in place; `rejected` if it does not check out. */
+  /**
+   * Raw bytes of the newest snapshot for transfer. Null: no such snapshot (any more). Rejects with `DamagedSnapshotError` where
+   * its file is gone, or is asked for once more and has gone bad.
+   */
+  readSnapshotChunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null>;
+  /**
+   * Keeps a received chunk (offset 0 starts afresh). With `done`: checked, fsynced, put in place. `rejected`: it has to begin
+   * anew, since it does not check out, or since the reserve had to be given up for it.
+   */
   storeSnapshotChunk(
     meta: SnapshotMeta,
     offset: number,

@@ -4,6 +4,7 @@
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Entry, HardState, Index, Restored, SnapshotMeta } from '../../raft/types.ts';
+import { DamagedSnapshotError } from '../../storage/errors.ts';
 import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/types.ts';
 
 type Snapshot = Readonly<{ meta: SnapshotMeta; records: readonly string[] }>;
@@ -14,6 +15,8 @@ export class MemoryStorage implements Storage {
   hardState: HardState = { term: 0, vote: null, commit: 0 };
   entries: readonly Entry[] = [];
   snapshot: Snapshot | null = null;
+  /** One whose file has gone bad. */
+  rotten: Snapshot | null = null;
   /** What was acknowledged here may be lost. */
   damaged = false;
   /** What every write fails with from now on. */
@@ -71,6 +74,7 @@ export class MemoryStorage implements Storage {
     await turn();
     const { snapshot } = this;
     if (snapshot?.meta.index !== meta.index) return null;
+    if (snapshot === this.rotten) throw new DamagedSnapshotError('The snapshot is damaged.');
     const bytes = Buffer.from(JSON.stringify(snapshot));
     const end = offset + CHUNK_BYTES;
     return { data: bytes.subarray(offset, end), done: end >= bytes.length };
@@ -102,7 +106,7 @@ export class MemoryStorage implements Storage {
   }
 
   #settle(snapshot: Snapshot): void {
-    if (snapshot.meta.index > (this.snapshot?.meta.index ?? 0)) this.snapshot = snapshot;
+    if (snapshot.meta.index >= (this.snapshot?.meta.index ?? 0)) this.snapshot = snapshot;
   }
 
   async #write(): Promise<void> {
