@@ -120,6 +120,7 @@ module.exports = {
     packages('cli', '^electron/cli/', [
       'node_modules/(zod|uqr)/',
       '^(node:)?(crypto|fs|http|readline|timers|util)(/promises)?$',
+      '^(node:)?stream/consumers$',
     ]),
     room('renderer', '^renderer/', [contract, domain, words, csv]),
     {

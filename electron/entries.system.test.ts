@@ -44,16 +44,17 @@ async function takePort(port = 0): Promise<number> {
   return (server.address() as { port: number }).port;
 }
 
-async function found(url: string, shop: string): Promise<void> {
-  const action = { action: 'found', shop, name: 'Office' };
+async function manage(url: string, action: object): Promise<number> {
   const headers = { 'content-type': 'application/json' };
   const answer = await fetch(`${url}/api/v2/membership`, {
     method: 'POST',
     headers,
     body: JSON.stringify(action),
   });
-  expect(answer.status).toBe(200);
+  return answer.status;
 }
+
+const founding = (shop: string) => ({ action: 'found', shop, name: 'Office' });
 
 describe('npm start without a window', () => {
   it('keeps to PRINTRAFT_DATA, says where it is, founds a shop once asked, and has its records after a restart', async () => {
@@ -65,7 +66,7 @@ describe('npm start without a window', () => {
     expect(first.stdout).toContain(`Its records are in ${data}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
     expect(await addPrinter(url, 'MK4S-1')).toBe(503);
-    await found(url, 'Northside');
+    expect(await manage(url, founding('Northside'))).toBe(200);
     await until('an empty list of printers', async () => (await fetch(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toEqual([]);
     expect(await addPrinter(url, 'MK4S-1')).toBe(201);
@@ -130,6 +131,24 @@ describe('npm run node', () => {
     expect(await addPrinter(url, 'P1')).toBe(503);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
     expect(existsSync(join(data, 'records'))).toBe(false);
+  });
+
+  it('founds one shop where it is asked for several at once, and to start over', async () => {
+    const data = await emptyPlace();
+    const { url, args } = await places();
+    const node = started('headless', ['--data', data, ...args]);
+    await node.said(/no shop yet · http:\/\//);
+    const asked = ['A', 'B', 'C'].map((shop) => manage(url, founding(shop)));
+    await Promise.race([
+      ...asked,
+      until('a directory in the making', () => existsSync(join(data, 'identity'))),
+    ]);
+    await manage(url, { action: 'startOver' });
+    expect((await Promise.all(asked)).toSorted()).toEqual([200, 409, 409]);
+    await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
+    expect(await node.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+    await started('headless', ['--data', data, ...args]).said(/^[ABC] · /);
+    await until('the printer', async () => JSON.stringify(await printers(url)).includes('P1'));
   });
 
   it('founds a shop once, goes on in it, and never mistakes it for another', async () => {

@@ -25,7 +25,7 @@ function openLobby(fields: Partial<LobbyPorts> = {}) {
     },
     found: (shop, name) => {
       done.push(`found ${shop} as ${name}`);
-      return Promise.resolve();
+      return Promise.resolve(true);
     },
     join: (way, name, events) => {
       const said: string[] = [];
@@ -55,6 +55,13 @@ const COMPARE: Joining = {
 };
 
 describe('a workstation without a shop', () => {
+  it('gives up getting into one when it is to found one, and says where that came too late', async () => {
+    const { lobby, attempts } = openLobby({ found: () => Promise.resolve(false) });
+    await lobby.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
+    expect(await lobby.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({ code: 'inShop' });
+    expect(attempts[0]?.said).toEqual(['cancel']);
+  });
+
   it('shows the shops that it sees, joins and founds nothing by itself, and takes no records', async () => {
     const { lobby, attempts, done, see } = openLobby();
     const told: unknown[] = [];

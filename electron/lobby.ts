@@ -43,7 +43,8 @@ export type LobbyPorts = Readonly<{
   shops: () => readonly SeenShop[];
   /** Called when `shops` may have changed; returns how to stop. */
   watchShops: (listener: () => void) => () => void;
-  found: (shop: string, name: string) => Promise<void>;
+  /** False: it got into a shop meanwhile. */
+  found: (shop: string, name: string) => Promise<boolean>;
   /** Begins; whoever carries it out makes this workstation a member once it has succeeded. */
   join: (way: Way, name: string, events: AttemptEvents) => Attempt;
   /** Puts a former member's records aside. */
@@ -90,6 +91,11 @@ export function createLobby(ports: LobbyPorts): LobbyWorkstation {
     attempt = mine;
     return DONE;
   };
+  const giveUp = () => {
+    attempt?.cancel();
+    attempt = null;
+    set({ phase: 'idle' });
+  };
   const refuse = () => Promise.reject(new Unavailable(SENTENCE));
 
   const manage = async (action: Action): Promise<Managed> => {
@@ -97,8 +103,10 @@ export function createLobby(ports: LobbyPorts): LobbyWorkstation {
       return refusedBy('former', memberSaid('former'));
     switch (action.action) {
       case 'found':
-        await ports.found(action.shop, action.name);
-        return DONE;
+        giveUp();
+        return (await ports.found(action.shop, action.name))
+          ? DONE
+          : refusedBy('inShop', memberSaid('inShop'));
       case 'join': {
         const seen = ports.shops().find(({ clusterId }) => clusterId === action.clusterId);
         if (seen === undefined) return refusedBy('notSeen', memberSaid('notSeen'));
@@ -113,9 +121,7 @@ export function createLobby(ports: LobbyPorts): LobbyWorkstation {
         attempt?.confirm();
         return DONE;
       case 'cancel':
-        attempt?.cancel();
-        attempt = null;
-        set({ phase: 'idle' });
+        giveUp();
         return DONE;
       case 'startOver':
         await ports.startOver();

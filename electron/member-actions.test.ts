@@ -77,6 +77,7 @@ describe('a member', () => {
   it('removes everybody but itself, and joins no second shop', async () => {
     const { manage, submitted } = aMember();
     expect(await manage({ action: 'remove', id: 'a' })).toMatchObject({ code: 'self' });
+    expect(await manage({ action: 'replace', id: 'a', by: 'b' })).toMatchObject({ code: 'self' });
     expect(await manage({ action: 'found', shop: 'Other', name: 'X' })).toMatchObject({ code: 'inShop' });
     expect(submitted).toEqual([]);
   });

@@ -45,6 +45,7 @@ export async function manageMember(ports: MemberActionPorts, action: Action): Pr
     case 'remove':
       return remove(ports, action.id);
     case 'replace':
+      if (action.id === ports.self) return refusedBy('self', memberSaid('itself'));
       return told(await ports.submit({ type: 'roster.replace', id: action.id, by: action.by }));
     case 'leave':
       return told(await ports.submit({ type: 'roster.remove', id: ports.self, why: 'left' }));

@@ -189,7 +189,9 @@ export class Residence {
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
     let saved: Belonging | null = null;
-    const workstation = createLobby({
+    // Of what was asked for at once the first counts: another would write over the directory of a member.
+    const isOver = () => saved !== null || this.#current.workstation !== workstation;
+    const workstation: LobbyWorkstation = createLobby({
       name,
       former,
       findings,
@@ -197,7 +199,10 @@ export class Residence {
       watchShops,
       found: (shop, chosen) =>
         this.#next(async () => {
-          await this.#become(await ports.found(shop, chosen, await ports.link()));
+          if (isOver()) return false;
+          saved = await ports.found(shop, chosen, await ports.link());
+          await this.#become(saved);
+          return true;
         }),
       join: (way, chosen, events) =>
         startJoining(
@@ -206,9 +211,11 @@ export class Residence {
             addresses: () => (link === null ? [] : ports.addressesOf(link)),
             seen,
             watchSeen: watchShops,
-            save: async (...grant) => {
-              saved = await ports.saveGrant(prospect, ...grant);
-            },
+            save: (...grant) =>
+              this.#next(async () => {
+                if (isOver()) throw new BelongingError(memberSaid('inShop').sentence);
+                saved = await ports.saveGrant(prospect, ...grant);
+              }),
             joined: () => {
               const belonging = saved;
               if (belonging === null) return;
@@ -221,6 +228,7 @@ export class Residence {
         ),
       startOver: () =>
         this.#next(async () => {
+          if (isOver()) return;
           await ports.putAside();
           await this.#replace(() => this.#lobby(null));
         }),

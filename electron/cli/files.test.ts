@@ -1,6 +1,7 @@
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { emptyPlace } from '../testing/place.ts';
 import { Failure } from './failure.ts';
 import { keep, readBytes } from './files.ts';
@@ -84,4 +85,11 @@ it('a file that cannot be read is said before anything is sent', async () => {
     `${join(place, 'x.csv')} cannot be read: there is no such file or folder.`,
   ]);
   expect(await reasonOf(readBytes(place))).toEqual(['usage', `${place} cannot be read: it is a folder.`]);
+});
+
+it('of a file of gigabytes no more is read than shows that it is too large', async () => {
+  const path = join(await emptyPlace(), 'film.csv');
+  await writeFile(path, '');
+  await truncate(path, 3 * 2 ** 30);
+  expect((await readBytes(path)).length).toBe(MAX_UPLOAD_BYTES + 1);
 });

@@ -1,13 +1,20 @@
 /** Files of records on disk: one that is brought in, one that is kept. */
-import { readFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { fileTrouble } from '../file-trouble.ts';
 import { openBeside } from '../write-beside.ts';
 import { Failure, type Reason } from './failure.ts';
 
-/** Of a file that is to be brought in. Rejects with Failure where it cannot be read: nothing was sent. */
+/**
+ * Of a file that is to be brought in; of one that is too large, enough for a workstation to say so. Rejects with Failure where
+ * it cannot be read: nothing was sent.
+ */
 export async function readBytes(path: string): Promise<Uint8Array> {
-  return readFile(path).catch(told('usage', `${path} cannot be read`));
+  return buffer(createReadStream(path, { end: MAX_UPLOAD_BYTES })).catch(
+    told('usage', `${path} cannot be read`),
+  );
 }
 
 /**

@@ -134,6 +134,7 @@ describe('what cannot be is refused with a reason', () => {
     failure = new DevicesError('devices.json is damaged.');
     for (const answer of [ask('GET'), ask('POST', '', { name: 'Tablet' }), ask('DELETE', '/Tablet')])
       await expectProblem(answer, 503, /devices\.json is damaged/);
+    expect((await fetch(`${url}/api/v2/devices`)).headers.get('retry-after')).toBe('60');
   });
 
   it('a web page of somebody else', async () => {

@@ -64,6 +64,6 @@ function orRefuse(devices: () => Devices): Devices {
 /** In the words of what was in the way. */
 function refuse(cause: unknown): never {
   if (cause instanceof DeviceRefused) throw new Refused(409, cause.message);
-  if (cause instanceof DevicesError) throw new Refused(503, cause.message);
+  if (cause instanceof DevicesError) throw new Refused(503, cause.message, { 'retry-after': '60' });
   throw cause;
 }

@@ -8,7 +8,7 @@ export function createEmptyLobby(): LobbyWorkstation {
     findings: [],
     shops: () => [],
     watchShops: () => () => undefined,
-    found: () => Promise.resolve(),
+    found: () => Promise.resolve(true),
     join: () => ({ confirm: () => undefined, cancel: () => undefined }),
     startOver: () => Promise.resolve(),
   });

@@ -16,3 +16,6 @@ export function longestOf(request: string): number {
   // Letters beyond ASCII travel as six characters each (`long-text.ts`) and have two bytes or more.
   return request === 'execute' ? 3 * MAX_CHANGE_BYTES + MAX_TEXT_LENGTH : MAX_TEXT_LENGTH;
 }
+
+/** Of a file that comes over REST. One of 100,000 rows of a spool each has half of this: it is refused with words about its rows. */
+export const MAX_UPLOAD_BYTES = 24 * 1024 * 1024;

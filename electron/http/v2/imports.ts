@@ -7,6 +7,7 @@ import type { FastifyInstance } from 'fastify';
 import { z } from 'zod';
 import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
 import type { ImportAnswer } from '../../../shared/contract/imports.ts';
+import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
 import { kindSteps } from '../../../shared/transfer/file.ts';
 import { planFile, toldOf } from '../../viewer/plan-file.ts';
 import { inSlices } from '../../viewer/slices.ts';
@@ -18,8 +19,6 @@ import type { ImportRoom } from './import-room.ts';
 
 export const IMPORT_PATH = '/api/v2/import/:what';
 
-/** A file of 100,000 rows of a spool each has half of this: such a one is refused with words about its rows. */
-const MAX_UPLOAD_BYTES = 24 * 1024 * 1024;
 const TYPES = ['text/csv', 'application/json', 'application/octet-stream'];
 
 export const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
