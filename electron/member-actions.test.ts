@@ -3,14 +3,22 @@ import type { Action } from '../shared/contract/membership.ts';
 import { manageMember } from './member-actions.ts';
 import { EMPTY_ROSTER, RosterCommand } from './membership/roster/types.ts';
 
-function aMember(requests: readonly string[] = []) {
+/** @param other how the shop's other workstation is */
+function aMember(requests: readonly string[] = [], other: 'on' | 'off' | 'leaving' = 'on') {
   const submitted: RosterCommand[] = [];
   const decided: string[] = [];
-  const rest = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
-  const members = ['a', 'b'].map((id) => ({ id, name: id, key: `key-of-${id}-0123456`, ...rest }));
+  const rest = { addresses: [], http: null, admittedAt: 0, pinned: false, boot: null };
+  const members = ['a', 'b'].map((id) => ({
+    id,
+    name: id,
+    key: `key-of-${id}-0123456`,
+    ...rest,
+    leaving: id === 'b' && other === 'leaving' ? ('left' as const) : null,
+  }));
   const ports: Parameters<typeof manageMember>[0] = {
     self: 'a',
     roster: () => ({ ...EMPTY_ROSTER, members }),
+    isConnected: () => other !== 'off',
     submit: (command) => {
       submitted.push(RosterCommand.parse(command));
       return Promise.resolve(
@@ -72,6 +80,18 @@ describe('a member', () => {
       sentence: 'Another workstation is called "Office".',
       why: { code: 'nameTaken', params: { name: 'Office' } },
     });
+  });
+
+  it('leaves only while one that stays is on', async () => {
+    const { manage, submitted } = aMember([], 'off');
+    expect(await manage({ action: 'leave' })).toMatchObject({ ok: false, code: 'nobodyOn' });
+    expect(submitted).toEqual([]);
+  });
+
+  it('has nobody replaced by one that leaves', async () => {
+    const { manage, submitted } = aMember([], 'leaving');
+    expect(await manage({ action: 'replace', id: 'c', by: 'b' })).toMatchObject({ code: 'notAMember' });
+    expect(submitted).toEqual([]);
   });
 
   it('removes everybody but itself, and joins no second shop', async () => {

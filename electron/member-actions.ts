@@ -18,6 +18,7 @@ export type Drawn = Readonly<{ verifier: string; shown: NewInvitation }>;
 export type MemberActionPorts = Readonly<{
   self: string;
   roster: () => Roster;
+  isConnected: (id: string) => boolean;
   /** Through the log. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand) => Promise<RosterAnswer>;
   /** False: there is no such request any more. */
@@ -45,10 +46,9 @@ export async function manageMember(ports: MemberActionPorts, action: Action): Pr
     case 'remove':
       return remove(ports, action.id);
     case 'replace':
-      if (action.id === ports.self) return refusedBy('self', memberSaid('itself'));
-      return told(await ports.submit({ type: 'roster.replace', id: action.id, by: action.by }));
+      return replace(ports, action);
     case 'leave':
-      return told(await ports.submit({ type: 'roster.remove', id: ports.self, why: 'left' }));
+      return leave(ports);
     case 'found':
     case 'join':
     case 'joinAt':
@@ -74,6 +74,24 @@ async function remove({ self, roster, submit }: MemberActionPorts, id: string): 
   const member = memberOf(roster(), id);
   if (member !== null && member.leaving !== null) return DONE;
   return told(await submit({ type: 'roster.remove', id, why: 'removed' }));
+}
+
+async function replace(
+  { self, roster, submit }: MemberActionPorts,
+  { id, by }: Of<'replace'>,
+): Promise<Managed> {
+  if (id === self) return refusedBy('self', memberSaid('itself'));
+  // The rules would give the name to one that is on its way out, even where they then refuse the rest.
+  if (memberOf(roster(), by)?.leaving) return refusedBy('notAMember', memberSaid('notAMember', { id: by }));
+  return told(await submit({ type: 'roster.replace', id, by }));
+}
+
+async function leave({ self, roster, isConnected, submit }: MemberActionPorts): Promise<Managed> {
+  const staying = roster().members.filter(({ id, leaving }) => id !== self && leaving === null);
+  // Leaving cannot be taken back, and who leaves lets nobody in: with only dead ones to stay, it would never end.
+  if (staying.length > 0 && !staying.some(({ id }) => isConnected(id)))
+    return refusedBy('nobodyOn', memberSaid('nobodyOn'));
+  return told(await submit({ type: 'roster.remove', id: self, why: 'left' }));
 }
 
 function told(answer: RosterAnswer): Managed {

@@ -146,12 +146,13 @@ export class Stewardship {
 
   /** @param operator the name of whoever asks, where one was picked */
   manage(action: Action, operator?: string): Promise<Managed> {
-    const { roster, submit, founding } = this.#options;
+    const { roster, links, submit, founding } = this.#options;
     const { requests } = this.desk;
     return manageMember(
       {
         self: this.#node,
         roster,
+        isConnected: (id) => links.connected().has(id),
         submit: (command) => submit(command, operator),
         decide: (id, approved) =>
           approved ? requests.approve(id, this.#node, operator) : requests.decline(id),

@@ -22,6 +22,7 @@ const EXAMPLES: { readonly [C in MembershipWhyCode]: Extract<MembershipWhy, { co
   noRequest: { code: 'noRequest', params: {} },
   inShop: { code: 'inShop', params: {} },
   itself: { code: 'itself', params: {} },
+  nobodyOn: { code: 'nobodyOn', params: {} },
   former: { code: 'former', params: {} },
   notSeen: { code: 'notSeen', params: {} },
   noShop: { code: 'noShop', params: {} },

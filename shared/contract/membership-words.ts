@@ -29,6 +29,7 @@ type Plain = Readonly<{
   noRequest: None;
   inShop: None;
   itself: None;
+  nobodyOn: None;
   former: None;
   notSeen: None;
   noShop: None;

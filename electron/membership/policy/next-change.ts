@@ -97,7 +97,8 @@ function waiting({ voters, departures, removalNeeds }: VoterPlan, knowledge: Kno
       kind: 'removalWaits',
       who: names(removed),
       needed: majorityOf(removalNeeds.length),
-      of: names(removalNeeds),
+      // Where no voter would be left, any one of those who stay will do.
+      of: names(removalNeeds.length > 0 ? removalNeeds : knowledge.members.filter(({ leaving }) => !leaving)),
     });
   for (const { member, why } of departures) {
     if (why.kind === 'leaving') continue;

@@ -2,6 +2,8 @@ export const membership = {
   noRequest: 'Jener Arbeitsplatz fragt nicht mehr an.',
   inShop: 'Dieser Arbeitsplatz gehört schon zu einer Werkstatt.',
   itself: 'Das ist der Arbeitsplatz selbst: er verlässt die Werkstatt und wird nicht entfernt.',
+  nobodyOn:
+    'Kein anderer Arbeitsplatz der Werkstatt ist an. Erst einen einschalten, damit die Daten bei ihm bleiben.',
   former: 'Die Daten der Werkstatt, zu der er gehörte, liegen noch hier: erst neu anfangen.',
   notSeen: 'Jene Werkstatt ist nicht mehr zu sehen.',
   noShop: 'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt.',
