@@ -1,6 +1,6 @@
 /** `npm start` and `npm run node` as somebody at a terminal meets them: real processes, directories and ports. */
 import { existsSync } from 'node:fs';
-import { cp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { createServer, connect } from 'node:net';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -149,6 +149,20 @@ describe('npm run node', () => {
     expect(await node.kill('SIGTERM')).toEqual({ code: 0, signal: null });
     await started('headless', ['--data', data, ...args]).said(/^[ABC] · /);
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('P1'));
+  });
+
+  it('finishes starting over where a crash has cut that off', async () => {
+    const data = await emptyPlace();
+    const { args } = await places();
+    const founder = started('headless', ['--data', data, '--found', 'Northside', ...args]);
+    await founder.said(/Northside · /);
+    await founder.kill();
+    await mkdir(join(data, 'former.tmp'));
+    await rename(join(data, 'records'), join(data, 'former.tmp', 'records'));
+    await started('headless', ['--data', data, ...args]).said(/no shop yet · /);
+    const asides = (await readdir(data)).filter((name) => name.startsWith('former'));
+    expect(asides).toEqual([expect.stringMatching(/^former-\d{4}/)]);
+    expect((await readdir(join(data, asides[0]!))).toSorted()).toEqual(['identity', 'records', 'shop.json']);
   });
 
   it('founds a shop once, goes on in it, and never mistakes it for another', async () => {

@@ -34,7 +34,7 @@ import {
   placesFor,
 } from './places.ts';
 import { keepGrant } from './prospect.ts';
-import { putAside } from './put-aside.ts';
+import { finishPuttingAside, putAside } from './put-aside.ts';
 import { putRecordsAside } from './refill.ts';
 import { Residence, type ResidencePorts } from './residence.ts';
 import { layout, listDirectory } from './storage/files.ts';
@@ -83,6 +83,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const undo: Undo = [];
   try {
     await takeDirectory(directory, undo);
+    await inDirectory(directory, () => finishPuttingAside(directory));
     const known = await readBelonging(directory);
     if (known === null) await assertNobodysRecords(directory);
     const wanted = belongingFor(directory, known, options.intent);
