@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { LOOK_MS, LOW_BYTES, watchRoom } from './disk-room.ts';
+import { emptyPlace } from './testing/place.ts';
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
@@ -28,4 +30,9 @@ it('a disk that fills up is told of, and no more once there is room; it is looke
   expect(looks).toBe(2);
   expect(await later(LOW_BYTES * 2)).toEqual([]);
   expect(await later(-1)).toEqual([]);
+});
+
+it('a folder that is gone is told of', async () => {
+  const room = watchRoom(join(await emptyPlace(), 'log'));
+  await expect.poll(room).toEqual([{ code: 'folderGone' }]);
 });

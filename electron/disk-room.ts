@@ -1,5 +1,6 @@
-/** Whether the disk that holds the records is about to be full, on which a workstation stops. */
+/** Whether the disk that holds the records is about to be full, on which a workstation stops, or they are not there any more. */
 import type { Finding } from '../shared/contract/health.ts';
+import { errorCode } from './storage/errors.ts';
 import { freeBytes, type FreeBytes } from './storage/reserve.ts';
 
 /** Of weeks of a shop's log; and enough that an update still finds room. */
@@ -22,9 +23,9 @@ export function watchRoom(
     try {
       const bytes = await free(directory);
       found = bytes < LOW_BYTES ? [{ code: 'diskLow', freeBytes: bytes }] : [];
-    } catch {
-      // Whoever writes there will say what is wrong with it.
-      found = [];
+    } catch (cause) {
+      // A file that is open takes writes although it was removed. Of all else, whoever writes there will tell.
+      found = errorCode(cause) === 'ENOENT' ? [{ code: 'folderGone' }] : [];
     }
   };
   return () => {

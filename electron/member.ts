@@ -13,6 +13,7 @@ import { Removals } from './membership/identity/removals.ts';
 import { claimRecords, type Owner, ownerOf } from './records-owner.ts';
 import { foundingOf } from './replica/founding-of.ts';
 import type { MemberEvents } from './residence.ts';
+import { layout } from './storage/files.ts';
 import { openStorage } from './storage/open.ts';
 import type { Storage } from './storage/types.ts';
 import { type RunningWorkstation, startWorkstation } from './workstation.ts';
@@ -49,7 +50,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     const found = storage.opened.findings.map(
       ({ message, why }) => ({ code: 'records', what: message, trouble: why }) as const,
     );
-    const room = watchRoom(recordsOf(directory));
+    const room = watchRoom(layout(recordsOf(directory)).log);
     const findings = () => [...room(), ...found, ...options.findings];
     const store = createKeyStore(directory);
     const identity = await withRoom(directory, () => inDirectory(directory, () => startBoot(store)));

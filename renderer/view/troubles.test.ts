@@ -57,6 +57,13 @@ describe('the troubles of a shop', () => {
     expect(keys(ENGLISH, well, 'lost')).toEqual(['shop']);
   });
 
+  it('begin with a data folder that is gone', () => {
+    const health = aHealth({ findings: [...FOUND, { code: 'folderGone' }] });
+    const [first] = troublesOf(ENGLISH, health, 'connected');
+    expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
+    expect(first?.help).toContain('export everything');
+  });
+
   it('are told in German', () => {
     const german = createWords({ language: 'de', locale: 'de' });
     expect(troublesOf(german, aHealth({ findings: [...FOUND] }), 'connected')[2]).toMatchObject({

@@ -19,7 +19,7 @@ export type Trouble = Readonly<{
 const SHOWN = 3;
 
 /** The worse, the earlier. What is not here is read on the screen of the shop. */
-const URGENT: readonly Finding['code'][] = ['diskLow', 'ownOlder', 'unreachable', 'clock'];
+const URGENT: readonly Finding['code'][] = ['folderGone', 'diskLow', 'ownOlder', 'unreachable', 'clock'];
 
 /** The worst first, three at most. */
 export function troublesOf(words: Words, health: Health | null, connection: Connection): readonly Trouble[] {
@@ -29,7 +29,7 @@ export function troublesOf(words: Words, health: Health | null, connection: Conn
   const found = URGENT.flatMap((code) => findings.filter((finding) => finding.code === code)).map(
     (finding): Trouble => ({
       key: finding.code,
-      tone: finding.code === 'diskLow' ? 'bad' : 'warn',
+      tone: finding.code === 'folderGone' || finding.code === 'diskLow' ? 'bad' : 'warn',
       ...findingWords(words, finding),
       way: 'shop',
     }),

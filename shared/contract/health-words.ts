@@ -90,6 +90,8 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
       return { sentence: t(`health.findings.${code}`, { names: all(finding.names) }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
+    case 'folderGone':
+      return { sentence: t('health.findings.folderGone'), help };
   }
 }
 

@@ -44,6 +44,8 @@ export const Finding = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['older', 'ownOlder']), names: z.array(z.string()) }),
   /** So little is left on the disk that holds its records. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
+  /** The folder of its log was removed or moved while it runs. */
+  z.object({ code: z.literal('folderGone') }),
 ]);
 export type Finding = z.infer<typeof Finding>;
 

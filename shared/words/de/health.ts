@@ -57,5 +57,8 @@ export const health: Translation<typeof english> = {
     ownOlderHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte dieses Computers ist fast voll: noch {{free}}.',
     diskLowHelp: 'Platz schaffen: ist sie voll, bleibt dieser Arbeitsplatz stehen.',
+    folderGone:
+      'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
+    folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',
   },
 };

@@ -54,5 +54,8 @@ export const health = {
     ownOlderHelp: 'Update PrintRaft here.',
     diskLow: 'The disk of this computer is almost full: {{free}} are left.',
     diskLowHelp: 'Make room: on a full disk this workstation stops.',
+    folderGone:
+      'The data folder of this workstation was removed or moved: it cannot start again with its records.',
+    folderGoneHelp: 'Put the folder back, or export everything before PrintRaft is quit here.',
   },
 } as const;
