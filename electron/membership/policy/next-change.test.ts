@@ -81,6 +81,12 @@ describe('How many vote', () => {
       then: '-',
       says: ['A alone decides until two more workstations are up to date and stable'],
     },
+    {
+      rule: 'who waits for any other where it is to go',
+      given: shop('A', 'ABC', { A: leaving, ...all('BC', silent(MIN)) }),
+      then: '-',
+      says: ['A is removed as soon as one of B, C is on'],
+    },
     { rule: 'however many are switched off', given: shop('A', 'ABC', { C: silent(MIN) }), then: '-' },
     {
       rule: 'then three, in one change',
