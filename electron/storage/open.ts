@@ -34,7 +34,7 @@ export async function openStorage(directory: string, options: StorageOptions = {
     const found = await inspect(directory);
     await makeDirectories(directory);
     if ((await free(directory)) < segmentBytes) await releaseReserve(directory);
-    const store = await withReserve(directory, () => start(directory, found, segmentBytes));
+    const store = await withReserve(directory, () => start(directory, found, segmentBytes, free));
     await keepReserve(directory, segmentBytes, free);
     return store;
   } catch (error) {
@@ -60,7 +60,12 @@ async function withReserve<T>(directory: string, work: () => Promise<T>): Promis
   }
 }
 
-async function start(directory: string, before: Found, segmentBytes: number): Promise<Store> {
+async function start(
+  directory: string,
+  before: Found,
+  segmentBytes: number,
+  free: FreeBytes,
+): Promise<Store> {
   const found = before.findings.length === 0 ? before : await repaired(directory, before);
   const places = layout(directory);
   await tidyLog(places.log, found.scan);
@@ -72,7 +77,7 @@ async function start(directory: string, before: Found, segmentBytes: number): Pr
   const segments = scan.segments.filter(({ documents }) => documents > 0);
   const lastWrite = scan.lastWrite ?? 0;
   const log = await Log.open(places.log, segmentBytes, { segments, lastIndex, lastWrite, superseded });
-  const snapshots = new Snapshots(directory, newest, () => log.supersede());
+  const snapshots = new Snapshots(directory, newest, free, () => log.supersede());
   const opened = { hardState, snapshot, entries, damaged: marked !== null, findings: marked ?? [] };
   return new Store(directory, opened, log, snapshots);
 }

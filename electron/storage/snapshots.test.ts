@@ -99,25 +99,36 @@ describe('a snapshot', () => {
     expect(await snapshotFiles(directory)).toEqual([]);
   });
 
-  it.runIf(existsSync('/dev/full'))(
-    'that finds the disk full while it is written is given up and leaves the one before; the log goes on',
-    async () => {
+  describe.runIf(existsSync('/dev/full'))('that finds the disk full', () => {
+    it.each([
+      ['while it is written', 'x'.repeat(GATHERED_BYTES)],
+      ['at its end', 'short'],
+    ])('%s is given up and leaves the one before; the log goes on', async (_, record) => {
       const directory = await emptyDirectory();
       await using(directory, async (storage) => {
         await appendEach(storage, entries(1, 9, 1));
         await takeSnapshot(storage, meta(3, 1), ['three']);
         await symlink('/dev/full', join(layout(directory).snapshots, 'writing-2.tmp'));
-        const writer = await storage.createSnapshot(meta(7, 1));
-        await expect(writer.write(['x'.repeat(GATHERED_BYTES)])).rejects.toThrow(SnapshotTooLargeError);
-        await symlink('/dev/full', join(layout(directory).snapshots, 'writing-3.tmp'));
-        await expect(takeSnapshot(storage, meta(8, 1), ['short'])).rejects.toThrow(SnapshotTooLargeError);
+        await expect(takeSnapshot(storage, meta(7, 1), [record])).rejects.toThrow(SnapshotTooLargeError);
         expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
         await appendEach(storage, entries(10, 10, 1));
       });
       expect(await using(directory)).toMatchObject({ snapshot: meta(3, 1), entries: entries(4, 10, 1) });
+    });
+
+    it('is not begun again until there is more room', async () => {
+      const directory = await emptyDirectory();
+      let free = 1_000_000;
+      const storage = await openStorage(directory, { ...small, freeBytes: () => Promise.resolve(free) });
+      onTestFinished(() => storage.close());
+      await symlink('/dev/full', join(layout(directory).snapshots, 'writing-1.tmp'));
+      await expect(takeSnapshot(storage, meta(3, 1), ['three'])).rejects.toThrow(SnapshotTooLargeError);
+      await expect(storage.createSnapshot(meta(3, 1))).rejects.toThrow(SnapshotTooLargeError);
+      free += 4_096;
+      await takeSnapshot(storage, meta(3, 1), ['three']);
       expect(await snapshotFiles(directory)).toEqual(['3-1.snap']);
-    },
-  );
+    });
+  });
 
   it('older than the newest does not take its place', async () => {
     await using(await emptyDirectory(), async (storage) => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { DamagedSnapshotError, errorCode, isFull, SnapshotTooLargeError } from './errors.ts';
 import { fsyncDirectory, layout, listDirectory, removeFile } from './files.ts';
-import { releaseReserve } from './reserve.ts';
+import { type FreeBytes, releaseReserve } from './reserve.ts';
 import {
   createSnapshotFile,
   readFileChunk,
@@ -79,10 +79,13 @@ type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size
 export class Snapshots {
   readonly #data: string;
   readonly #directory: string;
+  readonly #free: FreeBytes;
   readonly #installed: (meta: SnapshotMeta) => void;
   #newest: Kept | null;
   #incoming: Incoming | null = null;
   #writing = 0;
+  /** The free room in which the last one did not fit. */
+  #tooLittle: Readonly<{ bytes: number; error: SnapshotTooLargeError }> | null = null;
   readonly #writers = new Set<SnapshotWriter>();
   #settling: Promise<void> = Promise.resolve();
 
@@ -90,10 +93,16 @@ export class Snapshots {
    * @param data the data directory
    * @param installed told of each snapshot that came from another node, once it is in place
    */
-  constructor(data: string, newest: Verified | null, installed: (meta: SnapshotMeta) => void) {
+  constructor(
+    data: string,
+    newest: Verified | null,
+    free: FreeBytes,
+    installed: (meta: SnapshotMeta) => void,
+  ) {
     this.#data = data;
     this.#directory = layout(data).snapshots;
     this.#newest = newest;
+    this.#free = free;
     this.#installed = installed;
   }
 
@@ -102,6 +111,10 @@ export class Snapshots {
   }
 
   async create(meta: SnapshotMeta): Promise<SnapshotWriter> {
+    // A try that fails fills the disk for a moment, in which the log may find it full.
+    if (this.#tooLittle !== null && (await this.#free(this.#data)) <= this.#tooLittle.bytes)
+      throw this.#tooLittle.error;
+    this.#tooLittle = null;
     this.#writing += 1;
     const path = join(this.#directory, `writing-${this.#writing}.tmp`);
     const settle = async () => {
@@ -112,11 +125,9 @@ export class Snapshots {
       this.#writers.delete(writer);
       await removeFile(path);
     };
-    const tooLarge = (cause: unknown) =>
-      new SnapshotTooLargeError(trouble('full', { directory: this.#data }), { cause });
     const writer: SnapshotWriter = await createSnapshotFile(path, meta, settle, discard).catch(
-      (cause: unknown) => {
-        throw isFull(cause) ? tooLarge(cause) : cause;
+      async (cause: unknown) => {
+        throw isFull(cause) ? await this.#foundNoRoom(cause) : cause;
       },
     );
     this.#writers.add(writer);
@@ -124,7 +135,7 @@ export class Snapshots {
       // Once it is being put in place, nobody knows what a failure has left.
       if (!isFull(cause) || !this.#writers.has(writer)) throw cause;
       await writer.abort();
-      throw tooLarge(cause);
+      throw await this.#foundNoRoom(cause);
     };
     return {
       write: (records) => writer.write(records).catch(failed),
@@ -181,6 +192,12 @@ export class Snapshots {
   async close(): Promise<void> {
     for (const writer of this.#writers) await writer.abort();
     await this.#stopReceiving();
+  }
+
+  async #foundNoRoom(cause: unknown): Promise<SnapshotTooLargeError> {
+    const error = new SnapshotTooLargeError(trouble('full', { directory: this.#data }), { cause });
+    this.#tooLittle = { bytes: await this.#free(this.#data), error };
+    return error;
   }
 
   /** False: it does not follow what came before. */
