@@ -138,6 +138,8 @@ describe('npm run node', () => {
     const { url, args } = await places();
     const node = started('headless', ['--data', data, ...args]);
     await node.said(/no shop yet · http:\/\//);
+    await manage(url, { action: 'startOver' });
+    expect((await readdir(data)).filter((name) => name.startsWith('former'))).toEqual([]);
     const asked = ['A', 'B', 'C'].map((shop) => manage(url, founding(shop)));
     await Promise.race([
       ...asked,

@@ -27,7 +27,7 @@ export async function putAside(directory: string, now: Date = new Date()): Promi
   return aside;
 }
 
-/** Ends a move that a crash has cut off: half a member does not start. Rejects as `putAside`. */
-export async function finishPuttingAside(directory: string): Promise<void> {
-  if ((await listDirectory(directory)).includes(UNFINISHED)) await putAside(directory);
+/** Ends a move that a crash has cut off: half a member does not start. As `putAside`; null where there is none. */
+export async function finishPuttingAside(directory: string): Promise<string | null> {
+  return (await listDirectory(directory)).includes(UNFINISHED) ? putAside(directory) : null;
 }

@@ -228,7 +228,7 @@ export class Residence {
         ),
       startOver: () =>
         this.#next(async () => {
-          if (isOver()) return;
+          if (former === null || isOver()) return;
           await ports.putAside();
           await this.#replace(() => this.#lobby(null));
         }),

@@ -83,7 +83,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const undo: Undo = [];
   try {
     await takeDirectory(directory, undo);
-    await inDirectory(directory, () => finishPuttingAside(directory));
+    const aside = await inDirectory(directory, () => finishPuttingAside(directory));
+    if (aside !== null) log(lieIn(aside));
     const known = await readBelonging(directory);
     if (known === null) await assertNobodysRecords(directory);
     const wanted = belongingFor(directory, known, options.intent);
@@ -247,8 +248,7 @@ function residencePorts(options: ForMember, places: Places, link: () => Promise<
       return belonging;
     },
     putAside: async () => {
-      const aside = await inDirectory(directory, () => putAside(directory));
-      log(`The records of the former shop lie in ${aside} now.`);
+      log(lieIn(await inDirectory(directory, () => putAside(directory))));
     },
     log,
     fatal,
@@ -262,6 +262,8 @@ async function joinUnattended(residence: Residence, directory: string, intent: I
   else if (intent.kind === 'key') residence.joinBy({ kind: 'keyFile', path: intent.path });
   else if (await isThere(left)) residence.joinBy({ kind: 'keyFile', path: left });
 }
+
+const lieIn = (aside: string) => `The records of the former shop lie in ${aside} now.`;
 
 const isThere = (path: string): Promise<boolean> =>
   access(path).then(
