@@ -16,12 +16,20 @@ describe('letter case', () => {
     expect(sha256(upperCase(all))).toBe('b0fceeb5c33344a089580f03b81964fa4b828153f3be7dc288551be8336697a5');
   });
 
-  it.each(['Weiß', 'Żółty', 'İnci', 'Белый 白', 'ΜΠΛΕ ΟΥΡΑΝΟΣ', 'ΟΥΡΑΝΟ\u0301Σ', 'Α.Σ.', 'PLA+ 🌈 – Silk'])(
-    'is what everybody expects of "%s"',
-    (text) => {
-      expect([lowerCase(text), upperCase(text)]).toEqual([text.toLowerCase(), text.toUpperCase()]);
-    },
-  );
+  it.each([
+    'Weiß',
+    'Żółty',
+    'İnci',
+    'Белый 白',
+    'ΜΠΛΕ ΟΥΡΑΝΟΣ',
+    'ΟΥΡΑΝΟ\u0301Σ',
+    'Α.Σ.',
+    'ΚΑΦΕ‘Σ',
+    'ΑʼΣ',
+    'PLA+ 🌈 – Silk',
+  ])('is what everybody expects of "%s"', (text) => {
+    expect([lowerCase(text), upperCase(text)]).toEqual([text.toLowerCase(), text.toUpperCase()]);
+  });
 
   it('leaves alone in the rules what got another case only later', () => {
     const [small, capital] = ['\u019b', '\ua7dc'];
