@@ -6,6 +6,7 @@ import { keepCrash } from './crash.ts';
 import { parseDesktopArguments } from './desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
+import type { Intent } from './intent.ts';
 import { obeyStarter, tellStarter } from './launch/obey.ts';
 import { askedLan } from './lan-address.ts';
 import { formatAddress } from './links/address.ts';
@@ -43,11 +44,12 @@ function main(): void {
     early: beside('scheme.cjs'),
     icons: beside('../desktop/icons'),
     hidden: options.hidden,
-    start: async (fatal) => {
-      const { http, link } = options;
+    start: async (fatal, startsOver) => {
+      const { http, link, name } = options;
       const lanHttp = askedLan(options.lanHttp);
-      const intent = await intentOf(options);
-      const own = { directory, http, link, lanHttp, intent, httpMayBeOff: true };
+      // Flags tell of the workstation that it was: `--found` would make a second shop of that name.
+      const intent: Intent = startsOver ? { kind: 'goOn', name } : await intentOf(options);
+      const own = { directory, http, link, lanHttp, intent, startsOver, httpMayBeOff: true };
       const running = await runNode({ ...own, console, build: __BUILD__, log, fatal });
       tellStarter({ rest: running.http === null ? null : formatAddress(running.http) });
       return running;

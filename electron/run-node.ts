@@ -45,6 +45,8 @@ export type NodeOptions = Asked &
   Readonly<{
     directory: string;
     intent: Intent;
+    /** What makes the directory a member is put aside first (`put-aside.ts`). */
+    startsOver?: boolean;
     /** HTTPS for devices on the LAN; null or undefined: off. */
     lanHttp?: LanAddress | null;
     /** Where the console's port is taken, or HTTPS cannot be, go on without: there is a window. */
@@ -83,7 +85,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const undo: Undo = [];
   try {
     await takeDirectory(directory, undo);
-    const aside = await inDirectory(directory, () => finishPuttingAside(directory));
+    const move = options.startsOver === true ? putAside : finishPuttingAside;
+    const aside = await inDirectory<string | null>(directory, () => move(directory));
     if (aside !== null) log(lieIn(aside));
     const known = await readBelonging(directory);
     if (known === null) await assertNobodysRecords(directory);

@@ -52,8 +52,11 @@ export type DesktopOptions = Readonly<{
   icons: string;
   /** Opened at login: only the tray shows. */
   hidden: boolean;
-  /** Starts the workstation; may be called again after it rejected or was `fatal`. */
-  start: (fatal: (cause: unknown) => void) => Promise<DeskNode>;
+  /**
+   * Starts the workstation; may be called again after it rejected or was `fatal`.
+   * @param startsOver what it was is put aside first, and it belongs to no shop
+   */
+  start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DeskNode>;
   log: (sentence: string) => void;
   /** Where that is kept. */
   logs: LogFile;
@@ -168,7 +171,11 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
       words: speaker.words,
       breach,
       log,
-      chose: (way) => (way === 'quit' ? app.quit() : start()),
+      chose: (way) => {
+        if (way === 'quit') app.quit();
+        // A page can ask for what it was not offered.
+        else start(way === 'startOver' && trouble?.(ENGLISH).mayStartOver === true);
+      },
       gaveUp: () => fail(({ t }) => ({ sentence: t('desktop.trouble.window'), help: '' })),
       isQuitting: () => ending.begun,
       lost: () => {
@@ -237,9 +244,10 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
     show();
     desk.show();
   };
-  const start = () => {
+  const failFor = (cause: unknown) => fail((words) => inTheWay(words, cause));
+  const start = (startsOver = false) => {
     trouble = null;
-    const starting = stopNode().then(() => options.start((cause) => fail((words) => inTheWay(words, cause))));
+    const starting = stopNode().then(() => options.start(failFor, startsOver));
     running = starting;
     presence.starting();
     menuBar.follow(null);
@@ -255,7 +263,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
         options.ready();
       },
       async (cause: unknown) => {
-        fail((words) => inTheWay(words, cause));
+        failFor(cause);
         await shown;
         options.ready();
       },

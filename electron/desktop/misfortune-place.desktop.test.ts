@@ -1,5 +1,5 @@
-/** What may be in the way of a start: the window gives the reason and two ways out, and nothing ends in silence. */
-import { readFile, writeFile } from 'node:fs/promises';
+/** What may be in the way of a start: the window gives the reason and ways out, and nothing ends in silence. */
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { goTo, printerOf, says } from '../../renderer/testing/pages.ts';
@@ -81,6 +81,24 @@ describe('a shop.json that is damaged', () => {
     await writeFile(path, whole);
     await choose(page, 'Try again');
     await printerOf(await showsConsole(page), 'P-1').waitFor();
+  });
+});
+
+describe('records that are gone', () => {
+  it('are the reason in the window, from where the workstation starts over and deletes nothing', async () => {
+    const data = await emptyPlace();
+    const before = await startSolo(data);
+    await untilAdded(before.url, 'P-1');
+    await before.app.kill('SIGTERM');
+    const belonging = await readFile(join(data, 'shop.json'), 'utf8');
+    await rm(join(data, 'records'), { recursive: true });
+
+    const { page, reason } = await showsTrouble((await startSolo(data)).app);
+    expect(reason).toContain('are gone');
+    await choose(page, 'Start over');
+    await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();
+    const [former = ''] = (await readdir(data)).filter((name) => name.startsWith('former-'));
+    expect(await readFile(join(data, former, 'shop.json'), 'utf8')).toBe(belonging);
   });
 });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createWords, ENGLISH } from '../../shared/words/words.ts';
 import { trouble } from '../../shared/contract/troubles.ts';
+import { BelongingError } from '../found.ts';
 import { NewerEntryError, NewerSnapshotError } from '../replica/errors.ts';
 import { LockedError, NewerFormatError, toStorageError } from '../storage/errors.ts';
 import { inTheWay } from './trouble-words.ts';
@@ -28,8 +29,18 @@ describe.each(CAUSES)('%s', (_what, cause, names) => {
     expect(sentence).toContain(names);
     expect(help).not.toBe('');
     expect(`${sentence} ${help}`).not.toMatch(/\{\{|undefined/);
+    expect(inTheWay(words, cause).mayStartOver).toBeUndefined();
     if (words === german) expect(sentence).not.toBe(inTheWay(ENGLISH, cause).sentence);
   });
+});
+
+it.each([
+  trouble('voteLost', { directory: PLACE }),
+  trouble('recordsGone', { directory: PLACE }),
+  trouble('identityGone', { path: PLACE }),
+  trouble('identityOfAnother', { path: PLACE, theirs: 'a', own: 'b' }),
+])('who is told to become a new workstation is offered that: $code', (why) => {
+  expect(inTheWay(ENGLISH, new BelongingError(why)).mayStartOver).toBe(true);
 });
 
 it('what nobody thought of is said as it came, without help', () => {

@@ -6,9 +6,11 @@ export type InTheWay = Readonly<{
   sentence: string;
   /** What helps, before trying again; empty where nobody knows. */
   help: string;
+  /** It cannot be the workstation that it was, and can become a new one. */
+  mayStartOver?: true;
 }>;
 
-type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp';
+type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp' | 'startOverHelp';
 
 const HELPS: Readonly<Partial<Record<TroubleCode, HelpKey>>> = {
   full: 'fullHelp',
@@ -18,11 +20,16 @@ const HELPS: Readonly<Partial<Record<TroubleCode, HelpKey>>> = {
   newerRecords: 'newerHelp',
   newerFile: 'newerHelp',
   newerOwnFile: 'newerHelp',
+  voteLost: 'startOverHelp',
+  recordsGone: 'startOverHelp',
+  identityGone: 'startOverHelp',
+  identityOfAnother: 'startOverHelp',
 };
 
 /** @param cause whatever a start was ended by */
 export function inTheWay(words: Words, cause: unknown): InTheWay {
   const code = causeSaid(cause).why?.code;
   const help = code && HELPS[code];
-  return { sentence: causeWords(words, cause), help: help ? words.t(`desktop.trouble.${help}`) : '' };
+  const told = { sentence: causeWords(words, cause), help: help ? words.t(`desktop.trouble.${help}`) : '' };
+  return help === 'startOverHelp' ? { ...told, mayStartOver: true } : told;
 }

@@ -22,9 +22,16 @@ describe('the page of troubles', () => {
     );
   });
 
+  const waysOf = (page: string) => [...page.matchAll(/href="([^"]*)"/g)].map(([, url]) => wayOut(url ?? ''));
+
   it('has two ways out, each of which means something', () => {
-    const links = [...troublePage(ENGLISH, X).matchAll(/href="([^"]*)"/g)].map(([, url]) => url ?? '');
-    expect(links.map(wayOut)).toEqual(['again', 'quit']);
+    expect(waysOf(troublePage(ENGLISH, X))).toEqual(['again', 'quit']);
+  });
+
+  it('has a third for who must become a new workstation, and does not call its records safe', () => {
+    const page = troublePage(ENGLISH, { ...X, mayStartOver: true });
+    expect(waysOf(page)).toEqual(['again', 'startOver', 'quit']);
+    expect(page).not.toContain('is safe');
   });
 
   it('speaks the user’s language, and says which it is', () => {

@@ -1,17 +1,16 @@
-/** The page that says why there is no console, and its two ways out. Pure: it needs no script. */
+/** The page that says why there is no console, and its ways out. Pure: it needs no script. */
 import type { Words } from '../../shared/words/words.ts';
 import { SCHEME, TROUBLE_HOST } from './origin.ts';
 import type { InTheWay } from './trouble-words.ts';
 
 export const TROUBLE_URL = `${SCHEME}://${TROUBLE_HOST}/`;
 
-export type WayOut = 'again' | 'quit';
+const WAYS_OUT = ['again', 'startOver', 'quit'] as const;
+export type WayOut = (typeof WAYS_OUT)[number];
 
 /** What its links mean; null for any other address. */
-export function wayOut(url: string): WayOut | null {
-  if (url === `${TROUBLE_URL}again`) return 'again';
-  return url === `${TROUBLE_URL}quit` ? 'quit' : null;
-}
+export const wayOut = (url: string): WayOut | null =>
+  WAYS_OUT.find((way) => url === TROUBLE_URL + way) ?? null;
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
@@ -21,8 +20,11 @@ function escape(text: string): string {
 
 export function troublePage(
   { t, locale }: Pick<Words, 't' | 'locale'>,
-  { sentence, help }: InTheWay,
+  { sentence, help, mayStartOver }: InTheWay,
 ): string {
+  const links = WAYS_OUT.filter((way) => way !== 'startOver' || mayStartOver).map(
+    (way) => `<a href="${TROUBLE_URL}${way}">${escape(t(`desktop.trouble.${way}`))}</a>`,
+  );
   const title = escape(t('desktop.trouble.title'));
   return `<!doctype html>
 <html lang="${escape(locale)}">
@@ -33,8 +35,8 @@ export function troublePage(
 <main>
 <h1>${title}</h1>
 <p role="alert">${escape(sentence)}</p>${help === '' ? '' : `\n<p class="help">${escape(help)}</p>`}
-<p>${escape(t('desktop.trouble.safe'))}</p>
-<nav><a class="first" href="${TROUBLE_URL}again">${escape(t('desktop.trouble.again'))}</a> <a href="${TROUBLE_URL}quit">${escape(t('desktop.trouble.quit'))}</a></nav>
+<p>${escape(t(mayStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
+<nav>${links.join(' ')}</nav>
 </main>
 </html>
 `;
@@ -54,6 +56,6 @@ p + p { color: var(--muted); }
 p.help { color: var(--text); }
 nav { display: flex; gap: .75rem; margin-top: 1.5rem; }
 a { padding: .45rem 1rem; border: 1px solid var(--line); border-radius: 6px; color: inherit; text-decoration: none; }
-a.first { background: var(--strong); border-color: var(--strong); color: var(--on-strong); }
+a:first-child { background: var(--strong); border-color: var(--strong); color: var(--on-strong); }
 a:focus-visible { outline: 2px solid var(--focus); outline-offset: 2px; }
 `;

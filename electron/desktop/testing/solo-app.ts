@@ -52,5 +52,5 @@ export async function showsTrouble(shown: Shown): Promise<Readonly<{ page: Page;
 }
 
 /** Chooses a way out on the page of troubles. */
-export const choose = (page: Page, way: 'Try again' | 'Quit') =>
+export const choose = (page: Page, way: 'Try again' | 'Start over' | 'Quit') =>
   page.getByRole('link', { name: way, exact: true }).click();

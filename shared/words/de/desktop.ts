@@ -25,7 +25,10 @@ export const desktop: Translation<typeof english> = {
   trouble: {
     title: 'PrintRaft kann nicht weiterarbeiten',
     safe: 'Was gespeichert war, liegt sicher auf diesem Computer und auf den anderen Arbeitsplätzen.',
+    onlyOne:
+      'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann stattdessen den Datenordner aus einer Sicherung zurückholen und noch einmal versuchen.',
     again: 'Noch einmal versuchen',
+    startOver: 'Neu anfangen',
     quit: 'Beenden',
     unforeseen: 'Etwas Unvorhergesehenes, in den Worten des Programms: „{{message}}“',
     window: 'Das Fenster ist innerhalb einer Minute mehrmals abgestürzt.',
@@ -33,6 +36,8 @@ export const desktop: Translation<typeof english> = {
     notWritableHelp:
       'Diesem Benutzer das Schreiben dort erlauben oder den Datenträger neu verbinden und noch einmal versuchen.',
     lockedHelp: 'PrintRaft scheint dort schon zu laufen: diesen Prozess beenden und noch einmal versuchen.',
+    startOverHelp:
+      '„Neu anfangen“ legt alles, was hier ist, in einen eigenen Ordner; nichts wird gelöscht. Danach der Werkstatt wieder beitreten, ihre Daten von den anderen erhalten und den früheren Arbeitsplatz unter „Werkstatt“ ersetzen.',
     newerHelp:
       'PrintRaft beenden, hier installieren, was auf den anderen Arbeitsplätzen läuft (aus derselben Datei), und neu starten. Die Version steht dort unter Einstellungen.',
   },

@@ -23,7 +23,10 @@ export const desktop = {
   trouble: {
     title: 'PrintRaft cannot go on',
     safe: 'What was saved is safe on this computer’s disk and on the other workstations.',
+    onlyOne:
+      'If this is the shop’s only workstation, nobody else has its records: put back its data folder from a backup instead, and try again.',
     again: 'Try again',
+    startOver: 'Start over',
     quit: 'Quit',
     window: 'The window failed several times within a minute.',
     /** What nobody has put into words. */
@@ -31,6 +34,8 @@ export const desktop = {
     fullHelp: 'Make room on that disk and try again: it goes on where it stopped.',
     notWritableHelp: 'Allow this user to write there, or connect the disk anew, and try again.',
     lockedHelp: 'PrintRaft seems to run there already: end that one and try again.',
+    startOverHelp:
+      '“Start over” puts what is here into a folder of its own; nothing is deleted. Then join the shop again, get its records from the others, and replace the former workstation on the Shop screen.',
     newerHelp:
       'Quit, install here what the other workstations run (the same file that they were installed from), and start PrintRaft again. The version stands there under Settings.',
   },
