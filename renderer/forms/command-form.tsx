@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { FormProvider } from 'react-hook-form';
 import type { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -42,6 +42,15 @@ type CommandFormProps<Body> = Readonly<{
 }>;
 
 const NOTHING: Values = {};
+
+/** For fields whose command is under way: what was typed now would go with the dialog. Not disabled, which would take the focus away. */
+const HELD: ComponentProps<'fieldset'> = {
+  'aria-busy': true,
+  onBeforeInput: (event) => event.preventDefault(),
+  onKeyDown: (event) => {
+    if (event.key !== 'Tab' && event.key !== 'Escape') event.preventDefault();
+  },
+};
 
 /**
  * A dialog that makes a command of what is typed. It stays open and filled until the command was
@@ -117,7 +126,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
         >
           {children !== undefined && <Unfinished />}
           {children !== undefined && (
-            <fieldset className="fields" disabled={doubt !== null}>
+            <fieldset className="fields" disabled={doubt !== null} {...(busy ? HELD : {})}>
               <Meanwhile
                 value={
                   edits && !busy && doubt === null ? changedMeanwhile(defaults, props.defaults) : NOTHING

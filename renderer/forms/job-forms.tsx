@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { Job } from '../../shared/domain/model.ts';
 import { useWords } from '../store/language.ts';
 import { isOpen } from '../view/jobs.ts';
@@ -37,7 +38,9 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const { jobEdit, decimal } = useSchemas();
   const { id } = job;
-  if (!isOpen(job.status)) return <EditWords job={job} />;
+  // What is typed stays when the job ends meanwhile: the shop says what it no longer takes.
+  const [wasOpen] = useState(isOpen(job.status));
+  if (!wasOpen) return <EditWords job={job} />;
   return (
     <CommandForm
       title={t('forms.job.edit', { id })}
@@ -69,6 +72,7 @@ export function EditWords({ job }: Readonly<{ job: Job }>) {
     <CommandForm
       title={t('forms.job.edit', { id })}
       submit={t('forms.save')}
+      edits
       schema={jobWords}
       defaults={{ file, note, customer }}
       command={(body, changed) => ({ type: 'job.edit', id, ...changedOnly(body, changed) })}

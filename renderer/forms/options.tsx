@@ -1,4 +1,7 @@
-/** What lists in forms offer, from the records as they are. */
+/**
+ * What lists in forms offer, from the records as they are. What is chosen stays on offer when it cannot be had any more, for the shop
+ * to refuse: a list would else fall back to its first entry, and send that.
+ */
 import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { productName } from '../../shared/contract/words.ts';
@@ -9,16 +12,17 @@ import { coloursOf, filamentsInOrder, freeMg, materialsOf, spoolsOf } from '../v
 import { waitingFor } from '../view/jobs.ts';
 import { printersInOrder, slotsOf, stateOf } from '../view/printers.ts';
 
-/** @param none what it means that no printer is chosen */
+/** For the field `printer`. @param none what it means that none is chosen */
 export function PrinterOptions({ none }: Readonly<{ none: string }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => tables.printers);
+  const chosen = useWatch<Record<string, string>>({ name: 'printer' });
   const waits = useReplica(({ tables }) => waitingFor(tables.jobs));
   return (
     <>
       <option value="">{none}</option>
       {printersInOrder(printers)
-        .filter((printer) => !printer.retired)
+        .filter((printer) => !printer.retired || printer.id === chosen)
         .map((printer) => {
           const waiting = waits.get(printer.id) ?? 0;
           const said = {
@@ -90,8 +94,8 @@ function groupsOf(
   let before = 0;
   for (const filament of filaments) {
     const all = spoolsOf(spools, filament.id);
-    if (before < drawn) groups.push({ filament, all, only: '' });
-    else if (all.some(({ id }) => id === chosen)) groups.push({ filament, all, only: chosen });
+    const own = all.some(({ id }) => id === chosen) ? chosen : '';
+    if (before < drawn || own !== '') groups.push({ filament, all, chosen: own, isDrawn: before < drawn });
     before += all.length;
   }
   return groups;
@@ -100,22 +104,25 @@ function groupsOf(
 type SpoolGroupProps = Readonly<{
   filament: Filament;
   all: readonly Spool[];
-  /** No other than this one; empty: all. */
-  only: string;
+  /** Empty: none of these. */
+  chosen: string;
+  /** False: no other than the chosen one. */
+  isDrawn: boolean;
   except: string | undefined;
   /** None that another printer prints from. */
   printer: string | undefined;
 }>;
 
 /** A part of its own, which is not drawn again when the next one comes. */
-const SpoolGroup = memo(function SpoolGroup({ filament, all, only, except, printer }: SpoolGroupProps) {
+const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
+  const { filament, all, chosen, isDrawn, except, printer } = props;
   const { t, roughly } = useWords();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) =>
     printer !== undefined && spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;
   const shown = all.filter(
     (spool) =>
-      !spool.retired && spool.id !== except && (only === '' || spool.id === only) && !isElsewhere(spool),
+      spool.id === chosen || (isDrawn && !spool.retired && spool.id !== except && !isElsewhere(spool)),
   );
   if (shown.length === 0) return null;
   return (
@@ -166,19 +173,23 @@ export function ColourOptions({ material, chosen }: Readonly<{ material: string;
   );
 }
 
-/** Where a spool can be put: a shelf, or an empty slot; the value of a slot is `PRINTER/SLOT`. */
+/** Where a spool can be put, for the field `to`: a shelf, or an empty slot; the value of a slot is `PRINTER/SLOT`. */
 export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => tables.printers);
+  const chosen = useWatch<Record<string, string>>({ name: 'to' });
   return (
     <>
       <option value="">{t('forms.choose.onShelf')}</option>
       {printersInOrder(printers)
-        .filter((printer) => !printer.retired)
+        .filter((printer) => !printer.retired || chosen.startsWith(`${printer.id}/`))
         .map((printer) => (
           <optgroup key={printer.id} label={printer.id}>
             {slotsOf(printer)
-              .filter((each) => each.spool === null || each.spool === spool)
+              .filter(
+                (each) =>
+                  each.spool === null || each.spool === spool || `${printer.id}/${each.slot}` === chosen,
+              )
               .map(({ slot }) => (
                 <option key={slot} value={`${printer.id}/${slot}`}>
                   {printer.slots === 1

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Job, Print } from '../../shared/domain/model.ts';
 import type { Words } from '../../shared/words/words.ts';
+import { useDesk } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { proposedMg } from '../view/progress.ts';
@@ -82,28 +83,40 @@ export function ChangeSpool({ job, print }: PrintProps) {
   );
 }
 
+/**
+ * Those that ran when the form was opened, and behind them any that is started meanwhile: it would else be stopped unasked, and booked
+ * with nothing. What is typed stays with its print. None is added while a command may be under way.
+ */
+function usePrintsToCancel(job: Job): readonly Print[] {
+  const running = runningPrints(
+    useReplica(({ tables }) => tables),
+    job,
+  );
+  const isSent = useDesk(({ draft }) => (draft?.doubt ?? null) !== null);
+  const [prints, setPrints] = useState(running);
+  const started = running.filter(({ id }) => !prints.some((known) => known.id === id));
+  if (started.length > 0 && !isSent) setPrints([...prints, ...started]);
+  return prints;
+}
+
 /** Asks before a job is ended, and what the prints of it that run have taken. */
 export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const words = useWords();
   const { t } = words;
   const { jobCancel, decimal } = useSchemas();
-  const tables = useReplica((replica) => replica.tables);
-  const [{ prints, defaults }] = useState(() => {
-    const running = runningPrints(tables, job);
-    const proposals = running.map((print, at) => [
-      `used${at}`,
-      numberText(proposedMg(print, job, Date.now()), decimal, 1_000),
-    ]);
-    return { prints: running, defaults: Object.fromEntries(proposals) as Record<string, string> };
-  });
+  const prints = usePrintsToCancel(job);
+  const proposals = prints.map(
+    (print, at) => [`used${at}`, numberText(proposedMg(print, job, Date.now()), decimal, 1_000)] as const,
+  );
   return (
     <CommandForm
+      key={prints.length}
       title={t('forms.job.cancel.title', { id: job.id })}
       description={cancelWords(words, job, prints)}
       submit={t('forms.job.cancel.submit')}
       danger
       schema={jobCancel(prints.map(({ id }) => id))}
-      defaults={defaults}
+      defaults={Object.fromEntries(proposals)}
       command={(body) => ({ type: 'job.cancel', id: job.id, ...body })}
     >
       {prints.length === 0

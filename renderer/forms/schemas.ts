@@ -145,20 +145,14 @@ export function spoolSchemas(decimal: Decimal) {
       z.object({ of: z.literal('new'), ...product, ...spools }),
     ])
     .transform(createBody);
-  const net = z.object({
-    withReel: z.literal(''),
-    remainingMg: grams(spool.remainingMg, decimal),
-    ...weighing,
-  });
-  const gross = z.object({
-    withReel: z.literal('yes'),
-    grossMg: grams(spool.remainingMg, decimal),
-    ...weighing,
-  });
+  /** What the scales show. */
+  const spoolWeight = grams(spool.remainingMg, decimal);
+  const net = z.object({ withReel: z.literal(''), remainingMg: spoolWeight, ...weighing });
+  const gross = z.object({ withReel: z.literal('yes'), grossMg: spoolWeight, ...weighing });
   const reel = { emptyReelMg: grams(spool.emptyReelMg.unwrap() as Amount, decimal) };
   /** `withReel` is a box that is ticked or not: then the other weight is of no concern. */
   const spoolWeigh = z.discriminatedUnion('withReel', [net, gross]).transform(weightOf);
   /** The same where nobody knows yet what the empty reel weighs. */
   const spoolWeighReel = z.discriminatedUnion('withReel', [net, gross.extend(reel)]).transform(weightOf);
-  return { spoolCreate, spoolEdit: z.object(place), spoolWeigh, spoolWeighReel };
+  return { spoolCreate, spoolEdit: z.object(place), spoolWeight, spoolWeigh, spoolWeighReel };
 }

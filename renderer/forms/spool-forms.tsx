@@ -77,6 +77,7 @@ function WhichFilament() {
   const { t } = useWords();
   const filaments = useReplica(({ tables }) => tables.filaments);
   const of = useWatch<Record<string, string>>({ name: 'of' });
+  const chosen = useWatch<Record<string, string>>({ name: 'filament' });
   return (
     <>
       <SelectField name="of" label={t('forms.fields.filamentIs')} width={6}>
@@ -89,7 +90,7 @@ function WhichFilament() {
         <SelectField name="filament" label={t('forms.fields.filament')}>
           <option value="">{t('forms.choose.filament')}</option>
           {filamentsInOrder(filaments)
-            .filter((each) => !each.retired)
+            .filter((each) => !each.retired || each.id === chosen)
             .map((each) => (
               <option key={each.id} value={each.id}>
                 {productName(each)} ({each.id})
@@ -121,6 +122,7 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
           : t('forms.spool.weigh.description', { total })
       }
       submit={t('forms.spool.weigh.submit')}
+      edits
       schema={reelMg === null ? spoolWeighReel : spoolWeigh}
       defaults={{
         remainingMg: numberText(spool.remainingMg, decimal, 1_000),

@@ -15,10 +15,10 @@ export function numbersText(values: readonly number[], decimal: Decimal, factor 
   return values.map((value) => numberText(value, decimal, factor)).join(decimal === ',' ? '; ' : ', ');
 }
 
-/** Seconds as `2:30`. */
+/** Seconds as `2:30`; a minute at least, since no job takes no time. */
 export function durationText(seconds: number | null): string {
   if (seconds === null) return '';
-  const minutes = Math.round(seconds / 60);
+  const minutes = Math.max(1, Math.round(seconds / 60));
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
 }
 

@@ -6,9 +6,11 @@ import type { Doubt } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { outcomeWords } from '../view/outcome.ts';
-import { asTexts, fromTexts, goTo, readWeight } from '../view/weighing.ts';
+import { asTexts, fromTexts, goTo } from '../view/weighing.ts';
 import type { Weighing } from '../view/weighing.ts';
+import { issueWords } from './issue-words.ts';
 import { saidAtFirst } from './said-at-first.ts';
+import { useSchemas } from './use-schemas.ts';
 
 export type WeighingHere = Readonly<{
   weighing: Weighing;
@@ -34,6 +36,7 @@ export function useWeighing(ids: readonly string[]): WeighingHere {
   const commander = useCommander();
   const words = useWords();
   const { t } = words;
+  const { spoolWeight } = useSchemas();
   const [{ dialog, draft }] = useState(() => useDesk.getState());
   const [weighing, setWeighing] = useState(() => fromTexts(draft?.values ?? {}));
   const [doubt, setDoubt] = useState<Doubt | null>(draft?.doubt ?? null);
@@ -84,9 +87,11 @@ export function useWeighing(ids: readonly string[]): WeighingHere {
       void send(id, doubt);
       return;
     }
-    const mg = readWeight(weighing.weight);
-    if (typeof mg === 'string') {
-      setSaid(t(`filament.weighing.${mg}`));
+    const { data: mg, error } = spoolWeight.safeParse(weighing.weight);
+    if (mg === undefined) {
+      const label = t(weighing.withReel ? 'filament.weighing.gross' : 'filament.weighing.net');
+      const [issue] = error.issues;
+      setSaid(issue ? issueWords(words, issue, label, 'remainingMg') : null);
       return;
     }
     const weight = weighing.withReel ? { grossMg: mg } : { remainingMg: mg };

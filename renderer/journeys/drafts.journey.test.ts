@@ -205,7 +205,7 @@ const FORMS: {
   'spools.weigh': {
     title: 'Weigh spool by spool',
     open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spool by spool'),
-    ...{ refused: { weight: 'abc' }, why: /Give a weight like 120 or 12\.5/ },
+    ...{ refused: { weight: 'abc' }, why: /must be a number like 120/ },
   },
   'operator.add': {
     title: 'Who works here?',

@@ -217,9 +217,12 @@ describe('many spools at once', () => {
     await says(dialog, first, '1 of 2');
     await page.keyboard.type('abc');
     await page.keyboard.press('Enter');
-    await says(dialog.getByRole('alert'), 'Give a weight like 120 or 12.5.');
+    await says(dialog.getByRole('alert'), 'must be a number like 120');
     const field = dialog.getByRole('textbox', { name: 'Remaining (g)' });
     expect(await field.inputValue()).toBe('abc');
+    await field.fill('1,000');
+    await page.keyboard.press('Enter');
+    await says(dialog.getByRole('alert'), 'can be read in two ways');
     await field.fill('412,5');
     await page.keyboard.press('Enter');
     await says(dialog, second, '2 of 2', `${first}: 412.5 g left.`);

@@ -1,21 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asTexts, FIRST, fromTexts, goTo, readWeight } from './weighing.ts';
-
-describe('a weight', () => {
-  it('is read in grams, with a point or a comma', () => {
-    expect(['120', ' 12.5 ', '12,5', '0'].map(readWeight)).toEqual([120_000, 12_500, 12_500, 0]);
-  });
-
-  it('is no word, nothing, less than nothing, or more than anything weighs', () => {
-    expect(['', 'abc', '-5', '1e3', '999999999999'].map(readWeight)).toEqual([
-      'number',
-      'number',
-      'number',
-      'number',
-      'much',
-    ]);
-  });
-});
+import { asTexts, FIRST, fromTexts, goTo } from './weighing.ts';
 
 describe('weighing spool by spool', () => {
   const there = { at: 2, weight: '640', withReel: true, weighed: 1 };

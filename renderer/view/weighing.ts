@@ -1,15 +1,4 @@
 /** Spools that are weighed one after the other: what is typed, and where somebody is among them. */
-import { MAX_MG } from '../../shared/domain/commands.ts';
-
-const GRAMS = /^\d+(?:[.,]\d{0,3})?$/;
-
-/** A weight as typed in grams, in milligrams; or what is wrong with it. */
-export function readWeight(text: string): number | 'number' | 'much' {
-  const typed = text.trim();
-  if (!GRAMS.test(typed)) return 'number';
-  const mg = Math.round(Number(typed.replace(',', '.')) * 1_000);
-  return mg > MAX_MG ? 'much' : mg;
-}
 
 /** What the dialog shows; texts, as the desk keeps them through a reload of the page. */
 export type Weighing = Readonly<{

@@ -64,7 +64,9 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
   return (
     <>
       <th role="rowheader" scope="row" className="job-id">
-        <span className="id">{id}</span>
+        <span className="id" title={id}>
+          {id}
+        </span>
       </th>
       <td role="cell" className="job-file">
         <div className="job-name">

@@ -1,0 +1,145 @@
+/** A form sends what its user saw and meant, whatever others do while it is open. */
+import type { Locator } from 'playwright-core';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { fillShop } from '../../electron/demo-fill.ts';
+import type { CommandInput } from '../../shared/domain/commands.ts';
+import { startJourney } from '../testing/journey.ts';
+import {
+  button,
+  fieldOf,
+  fill,
+  goTo,
+  jobOf,
+  openByButton,
+  openByMenu,
+  refusedAt,
+  says,
+  sendButton,
+  spoolOf,
+  submit,
+} from '../testing/pages.ts';
+
+const printer = (id: string): CommandInput => ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
+const spool = (id: string): CommandInput => ({
+  ...{ type: 'spool.create', id, filament: { id: 'F-1' } },
+  ...{ totalMg: 1_000_000, remainingMg: 900_000 },
+});
+/** A job with a printer and a spool of its own. */
+const job = (name: string, more: Readonly<{ estimateSeconds?: number }> = {}): readonly CommandInput[] => [
+  printer(`P-${name}`),
+  spool(`S-${name}`),
+  {
+    ...{ type: 'job.create', id: `J-${name}`, printer: `P-${name}`, spool: `S-${name}` },
+    ...{ file: 'a.gcode', weightMg: 50_000, ...more },
+  },
+];
+const start = (name: string): CommandInput => ({
+  type: 'job.start',
+  id: `J-${name}`,
+  cleared: true,
+  anyway: true,
+});
+
+const journey = startJourney([
+  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+  ...['cancel', 'weigh', 'edit', 'wait'].flatMap((name) => job(name)),
+  ...job('short', { estimateSeconds: 20 }),
+  ...['weigh', 'edit'].map(start),
+  ...['P-old', 'P-slot'].map(printer),
+  ...['S-old', 'S-mine', 'S-theirs'].map(spool),
+]);
+
+const elsewhere = (...commands: readonly CommandInput[]) => fillShop(journey().shop.url(2), commands);
+
+async function screen(name: 'Jobs' | 'Filament') {
+  const page = await journey().consoles.open(1);
+  await goTo(page, name);
+  if (name === 'Filament') await button(page, 'By product').click();
+  return page;
+}
+const editJob = async (id: string) =>
+  openByMenu(jobOf(await screen('Jobs'), id), id, 'Edit', `Edit job ${id}`);
+const chosenIn = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
+
+async function recordOf(path: string): Promise<unknown> {
+  return (await fetch(`${journey().shop.url(1)}/api/v2/${path}`)).json();
+}
+
+describe('while a form is open', () => {
+  it('a job that is to be cancelled is started: it asks what the print took', async () => {
+    const row = jobOf(await screen('Jobs'), 'J-cancel');
+    const dialog = await openByButton(row, 'Cancel job', 'Cancel job J-cancel?');
+    await elsewhere(start('cancel'));
+    await says(dialog, /Stop the printer/);
+    await dialog.getByRole('textbox').fill('7');
+    await submit(dialog, 'Cancel job');
+    expect(await recordOf('spools/S-cancel')).toMatchObject({ remainingMg: 893_000 });
+  });
+
+  it('a print takes from the spool that is weighed: it says so at the weight', async () => {
+    const row = spoolOf(await screen('Filament'), 'S-weigh');
+    const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
+    await elsewhere({ type: 'job.finish', id: 'J-weigh' });
+    await says(dialog, 'Somebody has changed this meanwhile: 850');
+  });
+
+  it('the job that is edited ends: what it no longer takes is refused, not dropped', async () => {
+    const dialog = await editJob('J-edit');
+    await fill(dialog, { Copies: '5' });
+    await elsewhere({ type: 'job.finish', id: 'J-edit' }, { type: 'job.edit', id: 'J-edit', note: 'theirs' });
+    await says(dialog, 'meanwhile: theirs');
+    await sendButton(dialog).click();
+    await says(dialog.getByRole('alert'), 'J-edit');
+    expect(await fieldOf(dialog, 'Copies').inputValue()).toBe('5');
+  });
+
+  it('the chosen printer and spool are retired: they stay chosen, and are refused', async () => {
+    const dialog = await openByButton((await screen('Jobs')).getByRole('main'), 'New job', 'New job');
+    await fill(dialog, { File: 'b.gcode', Printer: 'P-old', Spool: 'S-old', 'Filament needed (g)': '5' });
+    await elsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
+    await expect.poll(() => chosenIn(dialog, 'Printer').textContent()).toMatch(/^P-old .* retired$/);
+    expect(await chosenIn(dialog, 'Spool').textContent()).toMatch(/^S-old/);
+    await sendButton(dialog).click();
+    await refusedAt(dialog, 'Printer', /retired/);
+  });
+
+  it('the chosen slot is filled: that is said, and the spool does not go to a shelf', async () => {
+    const row = spoolOf(await screen('Filament'), 'S-mine');
+    const dialog = await openByMenu(row, 'S-mine', 'Move…', 'Move spool S-mine');
+    await dialog.getByRole('combobox').selectOption('P-slot/1');
+    await elsewhere({ type: 'spool.move', id: 'S-theirs', printer: 'P-slot', slot: 1 });
+    await expect.poll(() => dialog.page().locator('main').textContent()).toContain('P-slot');
+    await sendButton(dialog).click();
+    await says(dialog, 'S-theirs');
+  });
+});
+
+describe('what is typed', () => {
+  it('as a date without its time is refused, not taken for none', async () => {
+    const dialog = await editJob('J-wait');
+    await fill(dialog, { Due: '' });
+    await fieldOf(dialog, 'Due').pressSequentially('01012027');
+    await sendButton(dialog).click();
+    await refusedAt(dialog, 'Due', /must be a date and a time/);
+  });
+
+  it('is saved for a job that takes less than a minute', async () => {
+    const dialog = await editJob('J-short');
+    await fill(dialog, { Note: 'quick' });
+    await submit(dialog, 'Save');
+    expect(await recordOf('jobs/J-short')).toMatchObject({ note: 'quick', estimateSeconds: 20 });
+  });
+
+  it('cannot be changed while it is under way', async () => {
+    const { shop } = journey();
+    const dialog = await editJob('J-wait');
+    await fill(dialog, { Note: 'sent' });
+    const signal = (name: NodeJS.Signals) => [2, 3].forEach((number) => shop.signal(number, name));
+    onTestFinished(() => signal('SIGCONT'));
+    signal('SIGSTOP');
+    await dialog.page().keyboard.press('Enter');
+    await expect.poll(() => sendButton(dialog).getAttribute('aria-busy')).toBe('true');
+    await dialog.page().keyboard.type(' later');
+    expect(await fieldOf(dialog, 'Note').inputValue()).toBe('sent');
+  });
+});
