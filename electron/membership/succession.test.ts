@@ -158,6 +158,17 @@ describe('a removal', () => {
   });
 });
 
+it('an authority that cannot be replaced is told of once, and tried until it can', async () => {
+  const shop = new Shop('a', 'b', 'c');
+  shop.uncommitted = [];
+  shop.remove('c');
+  for (let n = 0; n < 3; n++) await shop.tick('a');
+  expect(shop.failures).toHaveLength(1);
+  shop.uncommitted = null;
+  await shop.tick('a');
+  expect(shop.roster.authorities).toHaveLength(2);
+});
+
 describe('a key that is no key of the newest authority', () => {
   it('is not kept, whoever sends it; the right one still is', async () => {
     const shop = new Shop('a', 'b', 'c');

@@ -42,6 +42,7 @@ export type SuccessionPorts = Readonly<{
   belongs: (privateKey: string, certificate: string) => boolean;
   /** Makes the one after the newest, vouched for by it. */
   create: (roster: Roster) => Promise<NewAuthority>;
+  /** Told once, until a try has gone well: it is tried again with every tick. */
   failed: (cause: unknown) => void;
 }>;
 
@@ -54,6 +55,7 @@ export class Succession {
   /** The last that were found to belong together: to find that out costs too much for every tick. */
   #checked: { certificate: string; key: string } | null = null;
   #busy = false;
+  #isFailing = false;
   #stopped = false;
   /** The last key that was put on the disk. */
   #keeping: Promise<void> = Promise.resolve();
@@ -67,7 +69,13 @@ export class Succession {
     if (this.#busy) return;
     this.#busy = true;
     this.#work()
-      .catch((cause: unknown) => this.#ports.failed(cause))
+      .then(
+        () => (this.#isFailing = false),
+        (cause: unknown) => {
+          if (!this.#isFailing) this.#ports.failed(cause);
+          this.#isFailing = true;
+        },
+      )
       .finally(() => {
         this.#busy = false;
       });

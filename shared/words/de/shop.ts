@@ -15,7 +15,7 @@ export const shop: Translation<typeof english> = {
   safe: 'Wer die Daten sichert',
   more: {
     one: 'Ein zweiter Arbeitsplatz hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
-    two: 'Mit zwei Arbeitsplätzen gibt es zwei Kopien aller Daten, aber für Änderungen müssen beide laufen. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    two: 'Mit zwei Arbeitsplätzen gibt es zwei Kopien aller Daten, aber fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
     how: 'PrintRaft auf einem anderen Computer in diesem Netz installieren und dort „{{shop}}“ wählen, oder ihm eine Einladung geben.',
   },
   workstation: {

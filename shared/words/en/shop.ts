@@ -13,7 +13,7 @@ export const shop = {
   safe: 'Who keeps the records safe',
   more: {
     one: 'A second workstation keeps a copy of all records, and lets somebody else work at the same time. With a third one, any of them may fail or be switched off and the shop goes on.',
-    two: 'With two workstations there are two copies of all records, but both have to run for changes. With a third one, any of them may fail or be switched off and the shop goes on.',
+    two: 'With two workstations there are two copies of all records, but if one of them fails, changes may have to wait for it. With a third one, any of them may fail or be switched off and the shop goes on.',
     how: 'Install PrintRaft on another computer in this network and choose “{{shop}}” there, or give it an invitation.',
   },
   workstation: {
