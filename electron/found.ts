@@ -19,6 +19,7 @@ const Belonging = z.object({
   /** Absent in a founder's. */
   joined: Roster.nullable().default(null),
   started: z.boolean(),
+  copy: z.exactOptional(z.literal(true)),
 });
 
 /**
@@ -31,6 +32,8 @@ export type Belonging = Readonly<{
   /** Who belonged when this node was let in; null: it is one of the founders. */
   joined: Roster | null;
   started: boolean;
+  /** It was refused as a copy of another disk, and stays so: each start counts up, and would let it pass for the original in the end. */
+  copy?: true;
 }>;
 
 /** What a data directory says about itself cannot be used; the message is one sentence for the user. */

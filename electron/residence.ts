@@ -43,6 +43,8 @@ export type ResidencePorts = Readonly<{
   startMember: (belonging: Belonging, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
   /** Puts a stopped member's records aside, durably, for the others to fill in anew. */
   forget: (belonging: Belonging) => Promise<void>;
+  /** Notes, durably, that a stopped member's disk is a copy. */
+  noteCopy: (belonging: Belonging) => Promise<void>;
   /** Makes a shop, durably. */
   found: (shop: string, name: string, link: Address) => Promise<Belonging>;
   /** Writes what makes this computer that prospect's member, durably. */
@@ -75,9 +77,10 @@ export class Residence {
   static async open(ports: ResidencePorts, belonging: Belonging | null): Promise<Residence> {
     const residence = new Residence(ports, { kind: 'lobby', workstation: createLobby(nobody(ports)) });
     // What such a member finds out while it starts is behind its start, like anything that changes where it belongs.
-    residence.#current = await residence.#next<Member | Newcomer>(() =>
-      belonging === null ? residence.#lobby(null) : residence.#member(belonging),
-    );
+    residence.#current = await residence.#next<Member | Newcomer>(() => {
+      if (belonging === null) return residence.#lobby(null);
+      return belonging.copy ? residence.#lobby(formerOf(belonging, 'copy')) : residence.#member(belonging);
+    });
     residence.#switchboard = createSwitchboard(residence.#current.workstation);
     return residence;
   }
@@ -165,8 +168,11 @@ export class Residence {
     const ended = (why: Ended) => {
       if (over) return;
       over = true;
-      const former = { shop: belonging.founding.shop, ...memberSaid('ended', { why }) };
-      this.#next(() => this.#replace(() => this.#lobby(former))).catch(() => undefined);
+      const lobby = async () => {
+        if (why === 'copy') await this.#ports.noteCopy(belonging).catch(this.#ports.fatal);
+        return this.#lobby(formerOf(belonging, why));
+      };
+      this.#next(() => this.#replace(lobby)).catch(() => undefined);
     };
     const diverged = (roster: Roster) => {
       if (over) return;
@@ -237,6 +243,11 @@ export class Residence {
     return { kind: 'lobby', workstation };
   }
 }
+
+const formerOf = ({ founding }: Belonging, why: Ended): Lobby['former'] => ({
+  shop: founding.shop,
+  ...memberSaid('ended', { why }),
+});
 
 /** Says as well what the attempt waits for or failed for, each sentence once. */
 function aloud({ joining }: AttemptEvents, log: (sentence: string) => void): AttemptEvents {

@@ -235,6 +235,8 @@ function residencePorts(options: ForMember, places: Places, link: () => Promise<
     startMember: (belonging, bound, on) =>
       startMember({ ...options, ...on, link: bound, discovery }, belonging),
     forget: (belonging) => putRecordsAside(directory, belonging),
+    noteCopy: (belonging) =>
+      inDirectory(directory, () => writeBelonging(directory, { ...belonging, copy: true })),
     found: async (shop, name, bound) => {
       const founding = { kind: 'found', shop, name } as const;
       const http = options.http ?? DEFAULT_HTTP;

@@ -17,7 +17,7 @@ import { signAsAuthority } from './membership/joining/authority-proof.ts';
 import { keyOfCertificate, publicKeyIn } from './membership/joining/certificate-key.ts';
 import { Desk } from './membership/joining/desk.ts';
 import { refusalSentence } from './membership/joining/refusal.ts';
-import { hasExpired, isBuried, memberOf } from './membership/roster/roster.ts';
+import { hasExpired, isBuried, isCopy, memberOf } from './membership/roster/roster.ts';
 import { Steward } from './membership/steward.ts';
 import { Succession } from './membership/succession.ts';
 import type { Replica } from './replica/replica.ts';
@@ -60,6 +60,8 @@ export class Stewardship {
   readonly #steward: Steward;
   readonly #succession: Succession;
   readonly #keys = new Map<number, string>();
+  /** With which each peer's link was opened last. */
+  readonly #boots = new Map<string, Hello['boot']>();
   /** The certificate of the newest authority that links were judged by. */
   #authority: string | undefined;
   #quitting = false;
@@ -120,6 +122,7 @@ export class Stewardship {
   }
 
   up(peer: string, hello: Hello, remoteAddress: string): void {
+    this.#boots.set(peer, hello.boot);
     this.#whereabouts.connected(peer, { host: remoteAddress, port: hello.link.port });
     if (hello.quitting) this.#steward.quits(peer, true);
     else this.#steward.isBack(peer);
@@ -219,7 +222,8 @@ export class Stewardship {
 
   /**
    * Links are judged when they open. Who holds an authority's key can open one under any id, so with another authority those of
-   * unknown ids are closed, too: a member that this node has yet to hear of dials again, and is judged anew.
+   * unknown ids are closed, too: a member that this node has yet to hear of dials again, and is judged anew. So is the link of a boot that
+   * another one of the same disk has overtaken.
    */
   #cutOff(): void {
     const { links } = this.#options;
@@ -228,8 +232,11 @@ export class Stewardship {
     const isAnother = authority !== this.#authority;
     this.#authority = authority;
     for (const peer of links.connected()) {
+      const [member, boot] = [memberOf(believed, peer), this.#boots.get(peer)];
       if (isBuried(believed, peer)) links.disconnect(peer, 'removed');
-      else if (isAnother && memberOf(believed, peer) === null) links.disconnect(peer, 'refused');
+      else if (isAnother && member === null) links.disconnect(peer, 'refused');
+      else if (member !== null && boot !== undefined && isCopy(member.boot, boot))
+        links.disconnect(peer, 'copy');
     }
   }
 

@@ -17,6 +17,9 @@ const add = (workstation: LanWorkstation, id: string) => workstation.adds(id);
 const shows = async (workstation: LanWorkstation, id: string) =>
   (await workstation.ask('GET', '/api/v1/printers'))?.includes(id);
 
+const isToldOfCopy = async (workstation: LanWorkstation) =>
+  /copy/.test((await workstation.membership())?.lobby?.former?.sentence ?? '');
+
 /** A second workstation of the shop, by invitation. */
 async function joined(lan: Switch, number: number, first: LanWorkstation, members: number) {
   const fresh = await computer(lan, number);
@@ -141,12 +144,29 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     second.start();
     await until('it is back', async () => (await belongs(second, 2)) && add(second, 'by the first'));
     copy.start();
-    await until('the copy is told', async () =>
-      /copy/.test((await copy.membership())?.lobby?.former?.sentence ?? ''),
-    );
+    await until('the copy is told', () => isToldOfCopy(copy));
     expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/start over here, and join the shop/);
+    // Each start counts up: the copy would come to be ahead of the original.
+    await copy.stop();
+    copy.start();
+    await until('the copy is one still', () => isToldOfCopy(copy));
     expect(await add(second, 'and it goes on')).toBe(true);
     expect(await belongs(first, 2)).toBe(true);
+  });
+
+  it('whose disk was copied while it ran is one member still: whichever was started last goes on', async () => {
+    const lan = network();
+    const first = await founded(lan);
+    const second = await joined(lan, 2, first, 2);
+    expect(await add(second, 'before')).toBe(true);
+    const copy = await computer(lan, 3);
+    // Not its lock: these computers see each other's processes.
+    for (const part of ['identity', 'records', 'shop.json'])
+      await cp(join(second.data, part), join(copy.data, part), { recursive: true });
+    copy.start();
+    await until('the other is told', () => isToldOfCopy(second));
+    await until('the shop goes on', () => add(copy, 'after'));
+    expect(await shows(first, 'after')).toBe(true);
   });
 
   it.each([-YEAR_MS, YEAR_MS])(

@@ -24,12 +24,18 @@ export function linkLane(
   up: (peer: NodeId, hello: Hello, host: string) => void,
   down: (peer: NodeId) => void,
 ): Lane {
+  const boots = new WeakMap<Connection, Hello['boot']>();
   return {
     introduced: (connection, hello, host, dialled) => {
-      const { node } = hello;
+      const { node, boot } = hello;
       const direction = directionOf(dialled);
+      // A link is with one boot, the later one: else a copied disk and its original would take turns, or speak in one direction each.
+      const others = peers.of(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
+      if (others.some((other) => (boots.get(other)?.counter ?? 0) >= boot.counter)) return connection.close();
+      for (const other of others) other.close();
+      boots.set(connection, boot);
       if (dialled !== null) dialer.reached(node, dialled);
-      // A peer that dials again lost its end of the connection before: it may have restarted.
+      // A peer that dials again lost its end of the connection before.
       peers.get(node, direction)?.close();
       if (peers.add(node, direction, connection)) up(node, hello, host);
     },

@@ -45,7 +45,7 @@ export const membership = {
   gettingIn: 'Warten auf den Beitritt zu {{shop}}. {{why}}',
   ended: {
     removed: 'Dieser Arbeitsplatz wurde aus der Werkstatt entfernt.',
-    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten.',
+    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, dort alles exportieren, eine neue Werkstatt gründen und es importieren.',
   },
   joining: {
     wrong: 'Die Werkstatt nimmt diese Einladung nicht an: ihr Geheimnis stimmt nicht.',

@@ -47,7 +47,7 @@ export const membership = {
   gettingIn: 'Waiting to get into {{shop}}. {{why}}',
   ended: {
     removed: 'This workstation was removed from the shop.',
-    copy: "This computer's records are a copy of those of another workstation, which has been running since. Two computers must not be one workstation: start over here, and join the shop as a new one.",
+    copy: "This computer's records are a copy of those of another workstation, which has been running since. Two computers must not be one workstation: start over here, and join the shop as a new one. If the others only read without this one, export everything there, found a new shop and import it.",
   },
   /** Why the shop lets somebody not in. */
   joining: {
