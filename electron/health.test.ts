@@ -10,7 +10,7 @@ const place = { host: '127.0.0.1', port: 1 };
 function knowledge(
   size: number,
   reached: number,
-  { leader = true, leaderlessMs = 0, settled = true, split = false } = {},
+  { leader = true, leaderlessMs = 0, settled = true, split = false, forked = false } = {},
 ): Knowledge {
   const ids = Array.from({ length: size }, (_, n) => `n-${n + 1}`);
   const core = {
@@ -53,6 +53,7 @@ function knowledge(
       leaderlessMs,
       settled,
       split,
+      forked,
       drops: {},
       waiting: { answer: 0, append: 0, disk: 0 },
       backlogs: new Map(),
@@ -124,6 +125,7 @@ describe('how the shop is', () => {
     ['degraded', 3, 1, {}],
     ['readingOnly', 3, 0, {}],
     ['readingOnly', 3, 2, { split: true }],
+    ['readingOnly', 3, 2, { forked: true }],
     ['alone', 1, 0, {}],
     ['well', 3, 2, { leader: false, leaderlessMs: 1_999 }],
     ['readingOnly', 3, 2, { leader: false, leaderlessMs: 2_001 }],

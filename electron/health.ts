@@ -73,13 +73,13 @@ export function healthOf(knowledge: Knowledge): Health {
 }
 
 function modeOf(
-  { core, reachableVoters, majority, leaderlessMs, settled, split }: ReplicaStatus,
+  { core, reachableVoters, majority, leaderlessMs, settled, split, forked }: ReplicaStatus,
   members: number,
 ): Mode {
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
   if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
   if (!settled) return 'starting';
-  if (split) return 'readingOnly';
+  if (split || forked) return 'readingOnly';
   if (core.configuration.voters.length === 1 && members <= 1) return 'alone';
   return reachableVoters > majority ? 'well' : 'degraded';
 }
@@ -96,6 +96,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   const older = heard.filter(({ rules }) => rules < RULES_VERSION);
   const names = (those: readonly Readonly<{ name: string }>[]) => those.map(({ name }) => name);
   return [
+    ...(status.forked ? [{ code: 'forked' } as const] : []),
     // One among several whose clock differs from everybody's has it wrong itself, and is told there.
     ...(other !== undefined && apart.length * 2 >= heard.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]

@@ -5,6 +5,9 @@ import { becomeFollower, resetTimer } from './roles.ts';
 import { appendToLog, drop, mayVote, send, sendOnceDurable, type Server, truncateLog } from './server.ts';
 import type { Entry, MessageOf, NodeId } from './types.ts';
 
+/** Ends the reason of a drop where the leader lacks what is committed here: some disk has lost what it acknowledged (Raft §5.4). */
+export const CONTRADICTION = 'contradicts a committed entry';
+
 /**
  * `from` speaks as the leader of the present term: follow it. Its word is a fresh sign of life.
  *
@@ -31,13 +34,13 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   if (present !== prevTerm) {
     // What is committed is equal everywhere; below memory there is nothing to compare with.
     if (prevIndex <= server.commit) {
-      if (present !== null) return drop(server, from, 'contradicts a committed entry');
+      if (present !== null) return drop(server, from, CONTRADICTION);
     } else return reject(server, from, message);
   }
   const added = firstNew(server, entries);
   const next = entries[added];
   if (next !== undefined) {
-    if (next.index <= server.commit) return drop(server, from, 'contradicts a committed entry');
+    if (next.index <= server.commit) return drop(server, from, CONTRADICTION);
     // Only a conflict truncates: a late append that is merely shorter says nothing of what follows it.
     if (next.index <= log.lastIndex) truncateLog(server, next.index);
     appendToLog(server, entries.slice(added));

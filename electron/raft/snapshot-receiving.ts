@@ -1,6 +1,6 @@
 /** Follower: receiving a snapshot in chunks and becoming it (Raft §7, fig. 13). */
 import { advanceCommit } from './commit.ts';
-import { follow } from './following.ts';
+import { CONTRADICTION, follow } from './following.ts';
 import { invariant } from './invariant.ts';
 import { drop, say, sendOnceDurable, type Server } from './server.ts';
 import { restartTransfers } from './snapshot-sending.ts';
@@ -12,7 +12,7 @@ export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'
   const present = server.log.termAt(snapshot.index);
   if (present === snapshot.term || snapshot.index <= server.commit) {
     if (present !== null && present !== snapshot.term)
-      return drop(server, from, 'a snapshot that contradicts a committed entry');
+      return drop(server, from, `a snapshot that ${CONTRADICTION}`);
     // All that it covers is here.
     advanceCommit(server, snapshot.index);
     return reply(server, from, snapshot, 0, true);

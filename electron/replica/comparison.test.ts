@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DivergedError, NotApplied } from './errors.ts';
-import { SPLIT } from './status.ts';
+import { FORKED, SPLIT } from './status.ts';
 import { openShop, type Shop } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 
@@ -117,6 +117,32 @@ describe('replicas that contradict each other', () => {
   });
 });
 
+it('a replica that holds what the others have lost by a restored disk says so, and keeps it', async () => {
+  // With no checkpoint among them: by one it would count as wrong, and put its records aside.
+  const shop = await openShop({ digestEntries: 1_000 });
+  const holder = await shop.ready();
+  const [restored = '', away = ''] = shop.followers();
+  const { hardState, entries } = shop.node(restored).storage;
+  await shop.stop(away);
+  await write(shop, holder);
+  for (const id of [holder, restored]) await shop.stop(id);
+  Object.assign(shop.node(restored).storage, { hardState, entries });
+  for (const id of [restored, away]) await shop.start(id);
+  await shop.ready();
+  await shop.start(holder);
+  const { running } = shop.node(holder);
+  await shop.until('it has found out', () => running.status().forked);
+
+  for (const asked of [() => running.barrier(), () => running.submit(addPrinter('more'))])
+    expect(await shop.settled<unknown>(asked())).toMatchObject({
+      message: expect.stringContaining(FORKED) as unknown,
+    });
+  expect(await write(shop, away, 1)).toMatchObject([{ ok: true }]);
+  // That the last one counts was not on its disk yet.
+  expect(running.shop.printers.size).toBe(EVERY - 1);
+  for (const id of [restored, away]) expect(shop.node(id).running.status().forked).toBe(false);
+});
+
 it('nothing is found where nothing differs, snapshots and restarts included', async () => {
   const shop = await openShop({ digestEntries: EVERY, snapshotEntries: 20 });
   await shop.ready();
@@ -129,6 +155,6 @@ it('nothing is found where nothing differs, snapshots and restarts included', as
   }
   for (const id of ['a', 'b', 'c']) {
     expect(shop.node(id).fatal).toBeNull();
-    expect(shop.node(id).running.status().split).toBe(false);
+    expect(shop.node(id).running.status()).toMatchObject({ split: false, forked: false });
   }
 });

@@ -15,7 +15,7 @@ export type ComparisonOptions = Readonly<{
   configuration: () => Configuration;
   /** Most of the others hold another state. */
   differs: () => void;
-  /** `split` is another than before. */
+  /** `split` or `forked` is another than before. */
   changed: () => void;
 }>;
 
@@ -24,6 +24,7 @@ export class Comparison {
   #own: readonly Checkpoint[] = [];
   readonly #peers = new Map<NodeId, readonly Checkpoint[]>();
   #split = false;
+  #forked = false;
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
@@ -32,6 +33,21 @@ export class Comparison {
   /** Nobody can tell whose records are right. */
   get split(): boolean {
     return this.#split;
+  }
+
+  /**
+   * The shop goes on without entries that are committed here, so this replica never gets to another checkpoint. It keeps what it has, for
+   * people to export: that may be the last copy.
+   */
+  get forked(): boolean {
+    return this.#forked;
+  }
+
+  /** @param forked true: the leader has contradicted this log; false: there is one that has yet to */
+  fork(forked: boolean): void {
+    if (this.#forked === forked) return;
+    this.#forked = forked;
+    this.#options.changed();
   }
 
   /** This replica has got there. */
@@ -44,6 +60,7 @@ export class Comparison {
   /** Its state was replaced: what it amounted to before says nothing of it. */
   replaced(): void {
     this.#own = [];
+    this.fork(false);
     for (const peer of this.#options.links.connected()) this.#tell(peer, [], true);
     this.#compare();
   }

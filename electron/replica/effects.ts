@@ -1,4 +1,5 @@
 /** Carries out what the core says is to be done, each effect by the part whose concern it is. */
+import { CONTRADICTION } from '../raft/following.ts';
 import type { Effect, Message } from '../raft/types.ts';
 import type { Parts } from './parts.ts';
 import { readChunk, storeChunk } from './snapshot-chunks.ts';
@@ -30,6 +31,7 @@ export function carryOut(parts: Parts, effect: Effect): void {
     case 'leadership':
       committed.release();
       proposals.leaderChanged();
+      if (effect.leader !== null) parts.comparison.fork(false);
       return parts.leadership(effect.leader, effect.term);
     case 'sendSnapshotChunk':
       return later(parts, readChunk(storage, effect), (message) => {
@@ -44,6 +46,7 @@ export function carryOut(parts: Parts, effect: Effect): void {
     case 'healed':
       return later(parts, storage.healed(), parts.status);
     case 'dropped':
+      if (effect.reason.endsWith(CONTRADICTION)) parts.comparison.fork(true);
       return parts.dropped(effect.reason);
   }
 }

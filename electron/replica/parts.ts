@@ -113,7 +113,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     now,
     leaderInReach: whole.leaderInReach,
-    mayWrite: () => !comparison.split,
+    mayWrite: () => !comparison.split && !comparison.forked,
     hasSession: (session) => state.machine.hasSession(session),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,

@@ -31,7 +31,15 @@ import { type Meters, NO_METERS } from './meters.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 import { assemble, type Parts } from './parts.ts';
 import { type Clock, Stamps, systemClock } from './stamps.ts';
-import { type PeerStatus, type Reach, reachOf, type ReplicaStatus, SPLIT, whyNotNow } from './status.ts';
+import {
+  FORKED,
+  type PeerStatus,
+  type Reach,
+  reachOf,
+  type ReplicaStatus,
+  SPLIT,
+  whyNotNow,
+} from './status.ts';
 import { refusalOf, runOf, type WireMessage } from './wire.ts';
 import type { By } from './submissions.ts';
 
@@ -172,6 +180,7 @@ export class Replica {
 
   /** Resolves once everything acknowledged before the call is applied here. Rejects with NotApplied. */
   barrier(): Promise<void> {
+    if (this.#parts.comparison.forked) return Promise.reject(new NotApplied(FORKED));
     return this.#halted ? Promise.reject(stopping()) : this.#parts.outbox.barrier();
   }
 
@@ -228,6 +237,7 @@ export class Replica {
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
       settled: this.#leadership.settled,
       split: this.#parts.comparison.split,
+      forked: this.#parts.comparison.forked,
       drops: { ...links.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
         answer: this.#parts.outbox.waiting,
@@ -251,9 +261,13 @@ export class Replica {
     this.#parts.proposals.release();
     this.#parts.committed.tick();
     this.#parts.witness.look();
-    this.#parts.outbox.tick(() =>
-      this.#parts.comparison.split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader),
-    );
+    this.#parts.outbox.tick(() => this.#whyNot());
+  }
+
+  #whyNot(): string {
+    const { forked, split } = this.#parts.comparison;
+    if (forked) return FORKED;
+    return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
   }
 
   #receive(from: NodeId, message: WireMessage): void {

@@ -30,6 +30,8 @@ export type ReplicaStatus = Readonly<{
   settled: boolean;
   /** The workstations' records contradict each other and nobody can tell whose are right (`agreement.ts`). */
   split: boolean;
+  /** The shop goes on without changes that are committed here (`comparison.ts`). */
+  forked: boolean;
   drops: Readonly<Record<string, number>>;
   /** Changes that wait here to be answered, to be appended; entries that wait for the disk. */
   waiting: Readonly<{ answer: number; append: number; disk: number }>;
@@ -59,6 +61,10 @@ export function reachOf(
 /** What people read while nobody knows whose records are right. */
 export const SPLIT =
   'the workstations hold different records, and it takes most of them to tell whose are right: switch on those that are off';
+
+/** What people read at a workstation whose log is not the shop's any more. */
+export const FORKED =
+  'this workstation holds changes that the others have lost, and cannot follow them: ask another one';
 
 /**
  * Why nothing can be written or read now, as one part of a sentence for people.

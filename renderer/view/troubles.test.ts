@@ -64,6 +64,12 @@ describe('the troubles of a shop', () => {
     expect(first?.help).toContain('export everything');
   });
 
+  it('say once, with what to do, that the others have lost changes', () => {
+    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
+    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(told).toEqual([expect.stringMatching(/the others have lost\. Export everything here/)]);
+  });
+
   it('are told in German', () => {
     const german = createWords({ language: 'de', locale: 'de' });
     expect(troublesOf(german, aHealth({ findings: [...FOUND] }), 'connected')[2]).toMatchObject({

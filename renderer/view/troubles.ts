@@ -1,6 +1,6 @@
 /** What concerns everybody on every screen as long as it lasts: what is wrong, and the way out of it. */
 import type { Finding, Health } from '../../shared/contract/health.ts';
-import { findingWords, whoHelps } from '../../shared/contract/health-words.ts';
+import { findingWords, isForked, whoHelps } from '../../shared/contract/health-words.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Connection } from '../store/replica.ts';
 import { healthWords } from './health.ts';
@@ -47,6 +47,7 @@ function ofShop(words: Words, health: Health | null, connection: Connection): re
 }
 
 function helpOf(words: Words, health: Health): string {
+  if (isForked(health)) return words.t('health.findings.forkedHelp');
   // The sentence itself says what helps.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
   const names = whoHelps(words, health);

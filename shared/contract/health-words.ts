@@ -91,7 +91,8 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
     case 'folderGone':
-      return { sentence: t('health.findings.folderGone'), help };
+    case 'forked':
+      return { sentence: t(`health.findings.${code}`), help };
   }
 }
 
@@ -104,6 +105,8 @@ export function whoHelps(words: Words, health: Health): string | null {
   const helps = mode === 'degraded' || health.contradicted;
   return helps && silent.length > 0 ? words.all(silent) : null;
 }
+
+export const isForked = ({ findings }: Health): boolean => findings.some(({ code }) => code === 'forked');
 
 /** The voters that cannot be reached from here, by name. */
 export function missing({ members }: Health): readonly string[] {
@@ -138,6 +141,7 @@ function whoDecides({ t, all }: Words, health: Health): string {
 /** How fresh the screen is, is told beside it: it grows older while nothing is heard. */
 function readingOnly(words: Words, health: Health): string {
   const { waitingFor } = health;
+  if (isForked(health)) return words.t('health.forked');
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
   if (!waitingFor || waitingFor.names.length === 0) return words.t('health.finding');
   return words.t('health.waitingFor', { names: awaited(words, waitingFor) });

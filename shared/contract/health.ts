@@ -46,6 +46,8 @@ export const Finding = z.discriminatedUnion('code', [
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
   /** The folder of its log was removed or moved while it runs. */
   z.object({ code: z.literal('folderGone') }),
+  /** It holds changes that the rest of the shop has lost. */
+  z.object({ code: z.literal('forked') }),
 ]);
 export type Finding = z.infer<typeof Finding>;
 

@@ -18,6 +18,7 @@ export const health: Translation<typeof english> = {
   someOf: '{{number}} von {{names}}',
   finding: 'Nur lesen: die Arbeitsplätze finden sich gerade wieder.',
   contradicted: 'Nur lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
+  forked: 'Nur lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
   nobodyTells: 'Niemand kann sagen, wessen Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um zu sehen, wessen Daten stimmen.',
   starting: 'Startet',
@@ -57,6 +58,10 @@ export const health: Translation<typeof english> = {
     ownOlderHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte dieses Computers ist fast voll: noch {{free}}.',
     diskLowHelp: 'Platz schaffen: ist sie voll, bleibt dieser Arbeitsplatz stehen.',
+    forked:
+      'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
+    forkedHelp:
+      'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',

@@ -15,6 +15,7 @@ export const health = {
   someOf: '{{number}} of {{names}}',
   finding: 'Reading only: the workstations are finding each other again.',
   contradicted: 'Reading only: the workstations hold different records. {{decides}}',
+  forked: 'Reading only: this workstation holds changes that the others have lost.',
   nobodyTells: 'Nobody can tell whose are right.',
   switchOnToTell: 'Switch on {{names}} to tell whose are right.',
   starting: 'Starting',
@@ -54,6 +55,10 @@ export const health = {
     ownOlderHelp: 'Update PrintRaft here.',
     diskLow: 'The disk of this computer is almost full: {{free}} are left.',
     diskLowHelp: 'Make room: on a full disk this workstation stops.',
+    forked:
+      'The others went on without changes that this workstation has: a data folder was put back from a backup, or a disk was damaged.',
+    forkedHelp:
+      'Export everything here now, and compare. Then remove this workstation at another one, and let it join again.',
     folderGone:
       'The data folder of this workstation was removed or moved: it cannot start again with its records.',
     folderGoneHelp: 'Put the folder back, or export everything before PrintRaft is quit here.',
