@@ -105,8 +105,9 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const { t } = words;
   const { jobCancel, decimal } = useSchemas();
   const prints = usePrintsToCancel(job);
+  const [openedAt] = useState(Date.now);
   const proposals = prints.map(
-    (print, at) => [`used${at}`, numberText(proposedMg(print, job, Date.now()), decimal, 1_000)] as const,
+    (print, at) => [`used${at}`, numberText(proposedMg(print, job, openedAt), decimal, 1_000)] as const,
   );
   return (
     <CommandForm
