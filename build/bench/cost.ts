@@ -2,7 +2,6 @@
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { type Cluster, shopCluster } from './cluster.ts';
-import { ratioOf, type Turns } from './in-turns.ts';
 import { metricsOf, valuesOf } from './metrics-of.ts';
 import type { Figure } from './part.ts';
 import { untilQuiet } from './quiet.ts';
@@ -32,8 +31,19 @@ export async function write(shop: ShopProcesses, clients: Clients, writes: numbe
   if (latencies.length < writes) throw new Error(`Only ${latencies.length} of ${writes} writes were done.`);
 }
 
+/** A shop with clients of its own. */
+export type Worked = Readonly<{ shop: ShopProcesses; clients: Clients }>;
+
+/**
+ * What a write costs each of two shops, as `costOf`. They work at the same time: a shared machine's speed changes within seconds, and
+ * would be taken for a difference between them.
+ */
+export const costsOf = (one: Worked, other: Worked, writes: number): Promise<Costs> =>
+  Promise.all([costOf(one, writes), costOf(other, writes)]);
+export type Costs = readonly [one: number, other: number];
+
 /** Writes so often. Gives the processor time of all workstations together in µs a write, with what that left them to do. */
-export async function costOf(shop: ShopProcesses, clients: Clients, writes: number): Promise<number> {
+async function costOf({ shop, clients }: Worked, writes: number): Promise<number> {
   const before = await total(shop);
   await write(shop, clients, writes);
   const after = await total(shop);
@@ -49,16 +59,24 @@ async function total(shop: ShopProcesses): Promise<{ seconds: number; entries: n
   };
 }
 
-/** Whether a write costs a large shop what it costs a small one. @param costs from `costOf`, in the order of the names */
-export const flatness = (large: string, small: string, costs: Turns<number>): readonly Figure[] => [
-  figureOf(`processor time a write, all three together, ${small}`, 'µs', costs[1]),
-  figureOf(`processor time a write, all three together, ${large}`, 'µs', costs[0]),
-  {
-    kind: 'figure',
-    what: `${large} ÷ ${small}`,
-    unit: '×',
-    times: costs[0].length,
-    ours: ratioOf(costs),
-    must: '0.80–1.20 ×',
-  },
-];
+/**
+ * Whether a write costs a large shop what it costs a small one.
+ * @param measure gives the two in the order of the names; called twice a round
+ */
+export async function flatness(
+  large: string,
+  small: string,
+  rounds: number,
+  measure: () => Promise<Costs>,
+): Promise<readonly Figure[]> {
+  const costs: Costs[] = [];
+  while (costs.length < 2 * rounds) costs.push(await measure());
+  const each = (which: 0 | 1, name: string) =>
+    figureOf(
+      `processor time a write, all three together, ${name}`,
+      'µs',
+      costs.map((pair) => pair[which]),
+    );
+  const ratios = costs.map(([one, other]) => one / other);
+  return [each(1, small), each(0, large), figureOf(`${large} ÷ ${small}`, '×', ratios, '0.80–1.20 ×')];
+}

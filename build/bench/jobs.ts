@@ -1,11 +1,10 @@
-/** What a long history costs: the same writes with 1,000 finished jobs on record and with 100,000, in turns. */
+/** What a long history costs: the same writes with 1,000 finished jobs on record and with 100,000, side by side. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { createShop, type ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import { buildState } from '../measure/large/build.ts';
 import { FINISHED } from '../measure/large/history.ts';
 import { type Clients, startClients } from './client/clients.ts';
-import { costOf, flatness, memory, REST_MS, STRETCH, write } from './cost.ts';
-import { inTurns } from './in-turns.ts';
+import { costsOf, flatness, memory, REST_MS, STRETCH, write } from './cost.ts';
 import type { Figure, Part } from './part.ts';
 
 const FEW = 1_000;
@@ -21,13 +20,11 @@ export const jobs: Part = {
         await work(small, clients);
         // It has rested meanwhile, and the other has just worked: what waking up costs would be held against its jobs.
         await write(large, itsClients, STRETCH);
-        return inTurns(
-          rounds,
-          () => costOf(large, itsClients, STRETCH),
-          () => costOf(small, clients, STRETCH),
+        return flatness(called(FINISHED), called(FEW), rounds, () =>
+          costsOf({ shop: large, clients: itsClients }, { shop: small, clients }, STRETCH),
         );
       });
-      return [...figures, ...flatness(called(FINISHED), called(FEW), costs)];
+      return [...figures, ...costs];
     }),
 };
 
