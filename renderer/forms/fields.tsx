@@ -66,14 +66,18 @@ function TextInput({ of, name, ...more }: TextInputProps) {
   return <input {...of} {...register(name)} type="text" autoComplete="off" spellCheck={false} {...more} />;
 }
 
-type TextFieldProps = FieldProps & Readonly<{ placeholder?: string; numeric?: boolean }>;
+type TextFieldProps = FieldProps &
+  Readonly<{
+    placeholder?: string;
+    numeric?: boolean;
+    /** For a field that comes after the form was opened with its defaults. */
+    defaultValue?: string;
+  }>;
 
-export function TextField({ placeholder, numeric = false, ...field }: TextFieldProps) {
-  const { name } = field;
+export function TextField({ placeholder, defaultValue, numeric = false, ...field }: TextFieldProps) {
   const kind = numeric ? ({ inputMode: 'decimal', className: 'numeric' } as const) : {};
-  return (
-    <Field {...field}>{(of) => <TextInput of={of} name={name} placeholder={placeholder} {...kind} />}</Field>
-  );
+  const own = { name: field.name, placeholder, defaultValue, ...kind };
+  return <Field {...field}>{(of) => <TextInput of={of} {...own} />}</Field>;
 }
 
 /** Any text, with the usual ones to choose from. What is in it is replaced by the first key: most want another. */

@@ -106,32 +106,30 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const { jobCancel, decimal } = useSchemas();
   const prints = usePrintsToCancel(job);
   const [openedAt] = useState(Date.now);
-  const proposals = prints.map(
-    (print, at) => [`used${at}`, numberText(proposedMg(print, job, openedAt), decimal, 1_000)] as const,
-  );
+  const proposed = (print: Print) => numberText(proposedMg(print, job, openedAt), decimal, 1_000);
   return (
     <CommandForm
-      key={prints.length}
       title={t('forms.job.cancel.title', { id: job.id })}
       description={cancelWords(words, job, prints)}
       submit={t('forms.job.cancel.submit')}
       danger
       schema={jobCancel(prints.map(({ id }) => id))}
-      defaults={Object.fromEntries(proposals)}
+      defaults={Object.fromEntries(prints.map((print, at) => [`used${at}`, proposed(print)]))}
       command={(body) => ({ type: 'job.cancel', id: job.id, ...body })}
     >
       {prints.length === 0
         ? undefined
-        : prints.map(({ id, printer, spool }, at) => (
+        : prints.map((print, at) => (
             <TextField
-              key={id}
+              key={print.id}
+              defaultValue={proposed(print)}
               name={`used${at}`}
-              label={t('forms.fields.usedOn', { printer })}
+              label={t('forms.fields.usedOn', { printer: print.printer })}
               numeric
               hint={
                 at === prints.length - 1
-                  ? bookedFor(words, job, spool)
-                  : t('forms.job.cancel.from', { spool })
+                  ? bookedFor(words, job, print.spool)
+                  : t('forms.job.cancel.from', { spool: print.spool })
               }
             />
           ))}

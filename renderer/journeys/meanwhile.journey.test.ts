@@ -76,6 +76,25 @@ describe('while a form is open', () => {
     expect(await recordOf('spools/S-cancel')).toMatchObject({ remainingMg: 893_000 });
   });
 
+  it('another copy of it is started: what is being typed goes on, and the new print has its proposal', async () => {
+    const copy = (name: string): CommandInput => ({
+      ...{ type: 'job.start', id: 'J-two', printer: `P-${name}`, spool: `S-${name}` },
+      ...{ cleared: true, anyway: true },
+    });
+    await elsewhere(...['one', 'two'].flatMap((name) => [printer(`P-${name}`), spool(`S-${name}`)]));
+    const order = { file: 'c.gcode', material: 'PLA', weightMg: 200_000, copies: 2 };
+    await elsewhere({ type: 'job.create', id: 'J-two', ...order }, copy('one'));
+    const page = await screen('Jobs');
+    const dialog = await openByButton(jobOf(page, 'J-two'), 'Cancel job', 'Cancel job J-two?');
+    await dialog.getByRole('textbox').fill('12');
+    await elsewhere(copy('two'));
+    await says(dialog, 'P-two');
+    await page.keyboard.type('5');
+    await submit(dialog, 'Cancel job');
+    expect(await recordOf('spools/S-one')).toMatchObject({ remainingMg: 775_000 });
+    expect(await recordOf('spools/S-two')).toMatchObject({ remainingMg: 900_000 });
+  });
+
   it('a print takes from the spool that is weighed: it says so at the weight', async () => {
     const row = spoolOf(await screen('Filament'), 'S-weigh');
     const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
