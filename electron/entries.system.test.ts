@@ -418,6 +418,27 @@ describe('an identity', () => {
     );
   });
 
+  it('that is put back from a backup does not lock the only workstation out for good', async () => {
+    const [data, backup] = [await emptyPlace(), await emptyPlace()];
+    const identity = join(data, 'identity');
+    /** Runs it on other ports until its health says that. */
+    const run = async (says: (link: number) => string, ...more: readonly string[]) => {
+      const { args, url, link } = await places();
+      const node = started('headless', ['--data', data, ...more, ...args]);
+      await node.said(/ · http/);
+      const health = async () => (await fetch(`${url}/api/v2/membership`)).text();
+      await until(says(link), async () => (await health()).includes(says(link)));
+      await node.kill('SIGTERM');
+    };
+    const hasArrived = (link: number) => `"port":${link}`;
+    await run(hasArrived, '--found', 'A');
+    await cp(identity, backup, { recursive: true });
+    await run(hasArrived);
+    await cp(backup, identity, { recursive: true });
+    await run(() => 'noShop');
+    await run(hasArrived);
+  });
+
   it('counts its boots, and is its user’s alone', async () => {
     const data = await emptyPlace();
     const { args } = await places();

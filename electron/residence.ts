@@ -148,6 +148,15 @@ export class Residence {
     return this.#orEnd(this.#replace(() => this.#member(belonging)));
   }
 
+  #end(belonging: Belonging, why: Ended): Promise<void> {
+    // The only one of a shop pushes nobody out, and has nowhere to join: its identity is from a backup.
+    const staysCopy = why === 'copy' && this.#current.workstation.health().members.length > 1;
+    return this.#replace(async () => {
+      if (staysCopy) await this.#ports.noteCopy(belonging).catch(this.#ports.fatal);
+      return this.#lobby(formerOf(belonging, why));
+    });
+  }
+
   #refill(belonging: Belonging): Promise<void> {
     const forgotten = async () => {
       await this.#ports.forget(belonging);
@@ -168,11 +177,7 @@ export class Residence {
     const ended = (why: Ended) => {
       if (over) return;
       over = true;
-      const lobby = async () => {
-        if (why === 'copy') await this.#ports.noteCopy(belonging).catch(this.#ports.fatal);
-        return this.#lobby(formerOf(belonging, why));
-      };
-      this.#next(() => this.#replace(lobby)).catch(() => undefined);
+      this.#next(() => this.#end(belonging, why)).catch(() => undefined);
     };
     const diverged = (roster: Roster) => {
       if (over) return;

@@ -64,7 +64,7 @@ export const SPLIT =
 
 /** What people read at a workstation whose log is not the shop's any more. */
 export const FORKED =
-  'this workstation holds changes that the others have lost, and cannot follow them: ask another one';
+  'this workstation holds changes that the others have lost, and cannot follow them: its Shop screen says what to do';
 
 /**
  * Why nothing can be written or read now, as one part of a sentence for people.
