@@ -17,10 +17,12 @@ import { withClients } from '../with-clients.ts';
 const CLIENTS = [1, 16, 64, 256] as const;
 const LOAD = { warmUpMs: 500, ms: 2_000, operation: 'write' } as const;
 
-type Bare = Readonly<{ called: string; isSecure: boolean; kind: 'bare' | 'rules' }>;
+type Bare = Readonly<{ called: string; isSecure: boolean; kind: 'bare' | 'least' | 'rules' }>;
 const BARE: readonly Bare[] = [
   { called: 'bare Node', isSecure: true, kind: 'bare' },
   { called: 'bare Node, without TLS', isSecure: false, kind: 'bare' },
+  // What a rewrite of everything could come to at best.
+  { called: 'bare Node, with the least state machine', isSecure: true, kind: 'least' },
   // What would be left to do with any other consensus, store and links.
   { called: 'bare Node, without TLS, with the shop’s rules', isSecure: false, kind: 'rules' },
 ];

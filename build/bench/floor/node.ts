@@ -1,7 +1,7 @@
 /**
  * The least that a write takes in Node: it is on the disks of two of three processes, which speak MessagePack over TLS,
- * before a console is told. No terms, no NeDB, nothing that would survive a crash, and no records unless it is told `rules`.
- * `node.ts DIRECTORY bare|rules PORT [PORT OF A FOLLOWER…]`: whoever has followers leads. Sends `ready` over IPC. Where the directory
+ * before a console is told. No terms, no NeDB, nothing that would survive a crash, and no records unless it is told `least` or `rules`.
+ * `node.ts DIRECTORY bare|least|rules PORT [PORT OF A FOLLOWER…]`: whoever has followers leads. Sends `ready` over IPC. Where the directory
  * has no `tls.json` it speaks without TLS, to tell what that costs.
  */
 import { existsSync, fdatasync, openSync, readFileSync, write } from 'node:fs';
@@ -13,10 +13,11 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { inOneWrite } from '../../../electron/http/one-write.ts';
 import { decodeBody, encodeFrame, FrameReader } from '../../../electron/links/frames.ts';
 import type { Params } from '../../../shared/contract/protocol.ts';
+import { Least } from './least.ts';
 import { Rules } from './rules.ts';
 
 const [directory = '', kind, port = '', ...followers] = process.argv.slice(2);
-const rules = kind === 'rules' ? new Rules() : null;
+const machine = kind === 'rules' ? new Rules() : kind === 'least' ? new Least() : null;
 const secret = join(directory, 'tls.json');
 const credentials = existsSync(secret)
   ? (JSON.parse(readFileSync(secret, 'utf8')) as Readonly<{ key: string; cert: string }>)
@@ -70,7 +71,7 @@ function follow(): void {
       socket.write(encodeFrame(n));
       // Behind the answer, where it keeps nobody waiting.
       const entries = unapplied.splice(0);
-      rules?.apply(entries);
+      machine?.apply(entries);
     });
     listen(socket, (batch, body) => {
       const { n, entries } = batch as { n: number; entries: readonly string[] };
@@ -95,7 +96,7 @@ function lead(): void {
     for (let [first] = open; first !== undefined && first.n <= committed; [first] = open) {
       open.shift();
       propose();
-      rules?.apply(entriesOf(first.asked));
+      machine?.apply(entriesOf(first.asked));
       for (const { socket, stream, id } of first.asked) {
         inOneWrite(stream);
         socket.send(JSON.stringify({ id, result: { ok: true } }));
@@ -135,7 +136,7 @@ function lead(): void {
           params: Params<'execute'>;
         };
         if (request === 'hello') return socket.send(JSON.stringify({ id, result: {} }));
-        waiting.push({ socket, stream, id, entry: rules?.entryOf(params) ?? text });
+        waiting.push({ socket, stream, id, entry: machine?.entryOf(params) ?? text });
         if (waiting.length === 1) setImmediate(propose);
       });
     },

@@ -3,11 +3,12 @@ import { encodeEnvelope, type Proposal } from '../../../electron/replica/envelop
 import { Machine } from '../../../electron/replica/machine.ts';
 import type { Params } from '../../../shared/contract/protocol.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import type { StateMachine } from './state-machine.ts';
 
 const session = 'bare';
 const textOf = (body: Proposal) => encodeEnvelope({ at: Date.now(), age: 0, body }, RULES_VERSION);
 
-export class Rules {
+export class Rules implements StateMachine {
   readonly #machine = new Machine();
   #seq = 0;
 
@@ -16,13 +17,11 @@ export class Rules {
     this.#take(textOf({ type: 'open', node: session, session }));
   }
 
-  /** What a console asked for as the text of an entry. */
   entryOf({ command, key, operator }: Params<'execute'>): string {
     const seq = (this.#seq += 1);
     return textOf({ type: 'run', session, seq, low: seq, command, key, operator });
   }
 
-  /** Throws unless each is carried out: refusals would cost less. */
   apply(entries: readonly string[]): void {
     for (const entry of entries) {
       const outcome = this.#take(entry).answer?.outcome;
