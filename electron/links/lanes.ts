@@ -1,5 +1,6 @@
 /** What members' connections are for, told by ALPN: links, and lines for what is large beside them. */
 import type { NodeId } from '../raft/types.ts';
+import { type Boot, isCopy } from './boot.ts';
 import type { BulkLines } from './bulk-lines.ts';
 import type { Connection } from './connection.ts';
 import type { Dialer } from './dialer.ts';
@@ -24,14 +25,14 @@ export function linkLane(
   up: (peer: NodeId, hello: Hello, host: string) => void,
   down: (peer: NodeId) => void,
 ): Lane {
-  const boots = new WeakMap<Connection, Hello['boot']>();
+  const boots = new WeakMap<Connection, Boot>();
   return {
     introduced: (connection, hello, host, dialled) => {
       const { node, boot } = hello;
       const direction = directionOf(dialled);
       // A link is with one boot, the later one: else a copied disk and its original would take turns, or speak in one direction each.
       const others = peers.of(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
-      if (others.some((other) => (boots.get(other)?.counter ?? 0) >= boot.counter)) return connection.close();
+      if (others.some((other) => isCopy(boots.get(other) ?? null, boot))) return connection.close();
       for (const other of others) other.close();
       boots.set(connection, boot);
       if (dialled !== null) dialer.reached(node, dialled);

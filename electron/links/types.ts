@@ -1,4 +1,5 @@
 import type { NodeId } from '../raft/types.ts';
+import type { Boot } from './boot.ts';
 
 /** What a node tells about itself when a link opens. */
 export type Hello = Readonly<{
@@ -8,8 +9,7 @@ export type Hello = Readonly<{
   name: string;
   /** Host and port of the node's own console and REST, or null when it has none. */
   http: Address | null;
-  /** Which of its boots this is: a copy of a disk is known by it. */
-  boot: Readonly<{ counter: number; nonce: string }>;
+  boot: Boot;
   /** Where it listens for links itself, on the address that it speaks from. */
   link: Readonly<{ port: number }>;
   /** It is about to leave. */

@@ -2,11 +2,23 @@
 import { advanceCommit } from './commit.ts';
 import { isDamaged } from './damage.ts';
 import { becomeFollower, resetTimer } from './roles.ts';
-import { appendToLog, drop, mayVote, send, sendOnceDurable, type Server, truncateLog } from './server.ts';
+import {
+  appendToLog,
+  drop,
+  mayVote,
+  say,
+  send,
+  sendOnceDurable,
+  type Server,
+  truncateLog,
+} from './server.ts';
 import type { Entry, MessageOf, NodeId } from './types.ts';
 
-/** Ends the reason of a drop where the leader lacks what is committed here: some disk has lost what it acknowledged (Raft §5.4). */
-export const CONTRADICTION = 'contradicts a committed entry';
+/** The leader lacks what is committed here: some disk has lost what it acknowledged (Raft §5.4). Its message is dropped. */
+export function contradicted(server: Server, leader: NodeId): void {
+  drop(server, leader, 'contradicts a committed entry');
+  say(server, { type: 'contradicted' });
+}
 
 /**
  * `from` speaks as the leader of the present term: follow it. Its word is a fresh sign of life.
@@ -34,13 +46,13 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   if (present !== prevTerm) {
     // What is committed is equal everywhere; below memory there is nothing to compare with.
     if (prevIndex <= server.commit) {
-      if (present !== null) return drop(server, from, CONTRADICTION);
+      if (present !== null) return contradicted(server, from);
     } else return reject(server, from, message);
   }
   const added = firstNew(server, entries);
   const next = entries[added];
   if (next !== undefined) {
-    if (next.index <= server.commit) return drop(server, from, CONTRADICTION);
+    if (next.index <= server.commit) return contradicted(server, from);
     // Only a conflict truncates: a late append that is merely shorter says nothing of what follows it.
     if (next.index <= log.lastIndex) truncateLog(server, next.index);
     appendToLog(server, entries.slice(added));

@@ -1,8 +1,8 @@
 /** Follower: receiving a snapshot in chunks and becoming it (Raft §7, fig. 13). */
 import { advanceCommit } from './commit.ts';
-import { CONTRADICTION, follow } from './following.ts';
+import { contradicted, follow } from './following.ts';
 import { invariant } from './invariant.ts';
-import { drop, say, sendOnceDurable, type Server } from './server.ts';
+import { say, sendOnceDurable, type Server } from './server.ts';
 import { restartTransfers } from './snapshot-sending.ts';
 import type { MessageOf, NodeId, SnapshotMeta } from './types.ts';
 
@@ -11,8 +11,7 @@ export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'
   const { snapshot, offset, data, done } = chunk;
   const present = server.log.termAt(snapshot.index);
   if (present === snapshot.term || snapshot.index <= server.commit) {
-    if (present !== null && present !== snapshot.term)
-      return drop(server, from, `a snapshot that ${CONTRADICTION}`);
+    if (present !== null && present !== snapshot.term) return contradicted(server, from);
     // All that it covers is here.
     advanceCommit(server, snapshot.index);
     return reply(server, from, snapshot, 0, true);

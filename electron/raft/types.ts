@@ -207,6 +207,8 @@ export type Effect =
   | Readonly<{ type: 'restore'; snapshot: SnapshotMeta }>
   /** A damaged node has everything back: the durable mark may go. */
   | Readonly<{ type: 'healed' }>
+  /** The leader lacks an entry that is committed here: this node cannot follow it. */
+  | Readonly<{ type: 'contradicted' }>
   /** A message that breaks the protocol was dropped. */
   | Readonly<{ type: 'dropped'; from: NodeId; reason: string }>;
 

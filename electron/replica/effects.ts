@@ -1,5 +1,4 @@
 /** Carries out what the core says is to be done, each effect by the part whose concern it is. */
-import { CONTRADICTION } from '../raft/following.ts';
 import type { Effect, Message } from '../raft/types.ts';
 import type { Parts } from './parts.ts';
 import { readChunk, storeChunk } from './snapshot-chunks.ts';
@@ -45,8 +44,9 @@ export function carryOut(parts: Parts, effect: Effect): void {
       });
     case 'healed':
       return later(parts, storage.healed(), parts.status);
+    case 'contradicted':
+      return parts.comparison.fork(true);
     case 'dropped':
-      if (effect.reason.endsWith(CONTRADICTION)) parts.comparison.fork(true);
       return parts.dropped(effect.reason);
   }
 }

@@ -1,6 +1,7 @@
 /** Who may speak on a link, by what the roster says now. */
+import { isCopy } from '../../links/boot.ts';
 import type { Hello, RefusalCode, Verdict } from '../../links/types.ts';
-import { isCopy, memberOf } from '../roster/roster.ts';
+import { memberOf } from '../roster/roster.ts';
 import type { Roster } from '../roster/types.ts';
 import { judgePeer, type PeerRefusal, type Trust } from './judge.ts';
 

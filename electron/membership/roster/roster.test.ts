@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { isCopy } from '../../links/boot.ts';
 import { presenceOf } from './presence.ts';
-import { applyRoster, configured, isCopy, memberOf, needsNewAuthority } from './roster.ts';
+import { applyRoster, configured, memberOf, needsNewAuthority } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
 import { saidOf } from '../../../shared/contract/membership-words.ts';
 

@@ -3,9 +3,9 @@
  * every node. Expiry is by the log's age, never by a wall clock (a clock off by a year must not matter).
  */
 import { sameText } from '../../../shared/domain/text.ts';
+import { isCopy } from '../../links/boot.ts';
 import { sampled } from './presence.ts';
 import {
-  type Boot,
   type Consent,
   type Departure,
   MAX_INVITATIONS,
@@ -82,15 +82,6 @@ export function wasAdmitted(roster: Roster, id: string): boolean {
 export function needsNewAuthority({ authorities, tombstones }: Roster): boolean {
   const newest = authorities.at(-1);
   return newest !== undefined && newest.tombstones < tombstones.length;
-}
-
-/**
- * What a boot says against the one that is known (consensus: a cloned disk, a machine rolled back).
- * The same boot may say more than once where it is.
- */
-export function isCopy(known: Boot | null, boot: Boot): boolean {
-  if (known === null || boot.counter > known.counter) return false;
-  return boot.counter < known.counter || boot.nonce !== known.nonce;
 }
 
 /** What ends with time has ended. */

@@ -161,6 +161,8 @@ export class SimNode {
         // Of somebody who is none any more: what is late of its answers.
         if (effect.reason === 'not a member' && !isMember(this.#view.configuration, effect.from)) return;
         throw new Violation(`${this.id} dropped a message of ${effect.from}: ${effect.reason}`);
+      case 'contradicted':
+        throw new Violation(`the leader of ${this.id} lacks a committed entry`);
       case 'leadership':
         return;
       case 'proposed':

@@ -101,6 +101,7 @@ export function showEffect({ id }: SimNode, effect: Effect, nameOf: (ref: number
       return `${id} has healed`;
     case 'dropped':
       return `${id} drops a message of ${effect.from}: ${effect.reason}`;
+    case 'contradicted':
     case 'persist':
     case 'send':
     case 'sendSnapshotChunk':
