@@ -472,12 +472,14 @@ describe('a shop that fails', () => {
     await until('the last one to know', async () => (await said(3, 'leader')).code === 3);
     expect(await said(3, 'leader')).toEqual({ code: 3, stdout: '', stderr: 'printraft: No leader found\n' });
     const add = 'printers add --id Nobody --company a --model b';
-    for (const line of ['printers list', 'jobs list', add, 'jobs start J2']) {
+    for (const line of ['printers list', 'jobs list', 'export printers', add, 'jobs start J2']) {
       const { code, stdout, stderr } = await said(3, line);
       expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
       expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
     }
     expect(await json(3, add)).toMatchObject([3, { success: false, reason: 'unavailable' }]);
+    for (const what of ['printers', 'everything'])
+      expect(await said(3, `export ${what} --local`)).toMatchObject({ code: 0, stderr: '' });
     const status = await said(3, 'status');
     expect(status.code).toBe(0);
     expect(status.stdout).toContain('1 of 3 workstations alive. No leader found');

@@ -70,7 +70,7 @@ function hearing(
   const peers = new Map(
     said.map(([clockAheadMs, rules], n) => [
       `n-${n + 2}`,
-      { applied: 9, last: 9, damaged: false, rules, clockAheadMs },
+      { applied: 9, last: 9, damaged: false, forked: false, rules, clockAheadMs },
     ]),
   );
   return { ...known, status: { ...known.status, peers } };
@@ -111,6 +111,13 @@ describe('what is found about a workstation by what the others say', () => {
         ]),
       ).findings,
     ).toEqual([{ code: 'ownOlder', names: ['N-3'] }]);
+  });
+
+  it('is who holds changes that it has lost', () => {
+    const known = knowledge(3, 2);
+    const said = { applied: 9, last: 9, damaged: false, forked: true, rules: RULES_VERSION, clockAheadMs: 0 };
+    const { findings } = healthOf({ ...known, status: { ...known.status, peers: new Map([['n-3', said]]) } });
+    expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
   });
 
   it('is nothing of one that cannot be reached any more', () => {

@@ -92,11 +92,13 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   });
   const apart = heard.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > CLOCK_MS);
   const [other] = apart;
+  const forked = heard.filter((peer) => peer.forked);
   const newer = heard.filter(({ rules }) => rules > RULES_VERSION);
   const older = heard.filter(({ rules }) => rules < RULES_VERSION);
   const names = (those: readonly Readonly<{ name: string }>[]) => those.map(({ name }) => name);
   return [
     ...(status.forked ? [{ code: 'forked' } as const] : []),
+    ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
     // One among several whose clock differs from everybody's has it wrong itself, and is told there.
     ...(other !== undefined && apart.length * 2 >= heard.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]

@@ -10,6 +10,8 @@ import { tellImport } from './tell-import.ts';
 
 const optional = { required: false, kind: 'text' } as const;
 const OUT = { ...optional, value: 'FILE', about: 'a file to keep it in, instead of stdout' };
+const SWITCH = { value: '', required: false, kind: 'switch' } as const;
+const LOCAL = { ...SWITCH, about: 'what this workstation holds, without asking the others' };
 
 const SUMMARIES: Readonly<Record<ExportName | 'activity', string>> = {
   filament: 'The filament as CSV.',
@@ -24,12 +26,13 @@ const exporting = (what: ExportName | 'activity'): Command => ({
   words: ['export', what],
   summary: SUMMARIES[what],
   positionals: [],
-  flags: { out: OUT },
+  flags: { out: OUT, local: LOCAL },
   writes: false,
   run: async (shop, input) => {
     const out = input.optionalText('out');
-    if (out === undefined) return printed(await shop.exported(what), what);
-    const bytes = await keep(out, () => shop.exported(what));
+    const file = () => shop.exported(what, input.has('local') ? 'local' : 'linearizable');
+    if (out === undefined) return printed(await file(), what);
+    const bytes = await keep(out, file);
     return { json: { success: true, file: out, bytes }, text: `${visible(out)} is written.\n` };
   },
 });
@@ -80,10 +83,7 @@ export const FILE_COMMANDS: readonly Command[] = [
     positionals: ['FILE'],
     flags: {
       kind: { ...optional, value: 'KIND', about: FILE_KINDS.join(', ') },
-      'dry-run': {
-        ...{ value: '', required: false, kind: 'switch' },
-        about: 'only say what would be added and changed',
-      },
+      'dry-run': { ...SWITCH, about: 'only say what would be added and changed' },
     },
     writes: true,
     run: bringIn,

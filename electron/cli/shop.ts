@@ -48,7 +48,7 @@ export type Shop = Readonly<{
   leader: () => Promise<LeaderAnswer>;
   peers: () => Promise<PeersAnswer>;
   /** A table as CSV, or everything as JSON, as they are kept in a file. */
-  exported: (what: ExportName | 'activity') => Promise<string>;
+  exported: (what: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
   /** What a file would do. @param kind null: it is recognised */
   planImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
   /** Brings it in, all of it or nothing. */
@@ -73,10 +73,10 @@ const importPath = (kind: FileKind | null) => `/api/v2/import/${kind ?? 'auto'}`
 
 export function shopOf({ read, ask, text, write, once, change }: WorkstationClient): Shop {
   return {
-    exported: (what) =>
+    exported: (what, consistency) =>
       what === 'everything'
-        ? text('/api/v2/export', BEGINS.json)
-        : text(`/api/v2/export/${what}`, BEGINS.csv),
+        ? text(`/api/v2/export?consistency=${consistency}`, BEGINS.json)
+        : text(`/api/v2/export/${what}?consistency=${consistency}`, BEGINS.csv),
     planImport: (kind, file) =>
       ask({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportAnswer),
     bringIn: (kind, file) => once({ method: 'POST', path: importPath(kind), file }, ImportAnswer),

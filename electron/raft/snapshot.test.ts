@@ -35,6 +35,7 @@ describe('a follower that is offered a snapshot', () => {
     const lone = new Lone({ terms: [1, 1, 2, 2], commit: 4 });
     const effects = lone.receive('b', chunk(snapshotAt(3, 3), 0, true));
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
+    expect(effects).toContainEqual({ type: 'contradicted' });
     expect(replies(lone)).toEqual([]);
   });
 

@@ -117,7 +117,7 @@ describe('replicas that contradict each other', () => {
   });
 });
 
-it('a replica that holds what the others have lost by a restored disk says so, and keeps it', async () => {
+it('a replica that holds what the others have lost by a restored disk says so, keeps it, and is not counted on', async () => {
   // With no checkpoint among them: by one it would count as wrong, and put its records aside.
   const shop = await openShop({ digestEntries: 1_000 });
   const holder = await shop.ready();
@@ -140,7 +140,9 @@ it('a replica that holds what the others have lost by a restored disk says so, a
   expect(await write(shop, away, 1)).toMatchObject([{ ok: true }]);
   // That the last one counts was not on its disk yet.
   expect(running.shop.printers.size).toBe(EVERY - 1);
-  for (const id of [restored, away]) expect(shop.node(id).running.status().forked).toBe(false);
+  const others = [restored, away].map((id) => shop.node(id).running);
+  await shop.until('the others know', () => others.every(({ peers }) => peers.get(holder)?.forked));
+  for (const other of others) expect(other.status()).toMatchObject({ forked: false, reachableVoters: 2 });
 });
 
 it('nothing is found where nothing differs, snapshots and restarts included', async () => {

@@ -103,7 +103,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     clock,
     own: () => {
       const { lastIndex: last, damaged } = driver.view();
-      return { applied: state.machine.index, last, damaged };
+      return { applied: state.machine.index, last, damaged, forked: comparison.forked };
     },
   });
   const outbox = new Outbox({

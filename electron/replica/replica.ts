@@ -231,7 +231,7 @@ export class Replica {
       },
       founding: machine.founding,
       connected,
-      ...reachOf(core.configuration, core.id, connected),
+      ...reachOf(core.configuration, core.id, this.#parts.exchange.helpers()),
       peers: this.peers,
       snapshotIndex,
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
@@ -334,8 +334,8 @@ export class Replica {
   }
 
   #reach(): Reach {
-    const { id, links } = this.#options;
-    return reachOf(this.#parts.driver.view().configuration, id, links.connected());
+    const { driver, exchange } = this.#parts;
+    return reachOf(driver.view().configuration, this.#options.id, exchange.helpers());
   }
 
   #leaderInReach(): NodeId | null {

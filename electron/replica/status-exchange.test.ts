@@ -4,11 +4,19 @@ import { StatusExchange } from './status-exchange.ts';
 import { openShop } from './testing/shop.ts';
 import type { Of } from './wire.ts';
 
-const THEIRS: Of<'status'> = { type: 'status', applied: 7, last: 7, damaged: false, rules: 2, wall: 0 };
+const THEIRS: Of<'status'> = {
+  type: 'status',
+  applied: 7,
+  last: 7,
+  damaged: false,
+  forked: false,
+  rules: 2,
+  wall: 0,
+};
 
 /** One that has told `b` and `c` how it is, and heard from them. */
 function acquainted() {
-  const own = { applied: 1, last: 1, damaged: false };
+  const own = { applied: 1, last: 1, damaged: false, forked: false };
   const backlogs = new Map([
     ['b', 0],
     ['c', 0],

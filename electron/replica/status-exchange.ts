@@ -18,7 +18,7 @@ export type StatusExchangeOptions = Readonly<{
   }>;
   clock: Pick<Clock, 'wall' | 'monotonic'>;
   /** How this replica is now. */
-  own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged'>;
+  own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked'>;
 }>;
 
 export class StatusExchange {
@@ -40,6 +40,16 @@ export class StatusExchange {
     return this.#peers;
   }
 
+  /** The peers that are connected, but for those that cannot follow. */
+  helpers(): ReadonlySet<NodeId> {
+    const connected = this.#options.links.connected();
+    const isForked = (peer: NodeId) => this.#peers.get(peer)?.forked === true;
+    // Asked with every change: nothing is made as long as all is well.
+    for (const peer of connected)
+      if (isForked(peer)) return new Set([...connected].filter((one) => !isForked(one)));
+    return connected;
+  }
+
   /** The newest rules that each peer's program knows. Kept when a peer goes: it does not forget what it knows. */
   get knownRules(): ReadonlyMap<NodeId, number> {
     return this.#knownRules;
@@ -56,9 +66,9 @@ export class StatusExchange {
     this.#tell([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
   }
 
-  heard(peer: NodeId, { applied, last, damaged, rules, wall, asks }: Of<'status'>): void {
+  heard(peer: NodeId, { applied, last, damaged, forked, rules, wall, asks }: Of<'status'>): void {
     const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
-    this.#peers.set(peer, { applied, last, damaged, rules, clockAheadMs });
+    this.#peers.set(peer, { applied, last, damaged, forked, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
     if (asks === true) this.#tell([peer], () => this.#message());
   }

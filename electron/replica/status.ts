@@ -7,6 +7,8 @@ export type PeerStatus = Readonly<{
   applied: Index;
   last: Index;
   damaged: boolean;
+  /** It cannot follow the leader (`comparison.ts`), and so helps no change to be made. */
+  forked: boolean;
   /** The newest rules that its program knows. */
   rules: number;
   /** How far its wall clock was ahead of this node's when it last said what time it is; null: it has not, or not since this one was set. */
@@ -19,7 +21,7 @@ export type ReplicaStatus = Readonly<{
   digest: string;
   founding: Founding | null;
   connected: ReadonlySet<NodeId>;
-  /** Voters in reach, this node included, and how many make a majority. */
+  /** Voters in reach that can follow, this node included, and how many make a majority. */
   reachableVoters: number;
   majority: number;
   peers: ReadonlyMap<NodeId, PeerStatus>;

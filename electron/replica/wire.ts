@@ -77,6 +77,8 @@ const Wire = z.discriminatedUnion('type', [
     last: z.int().nonnegative(),
     /** Its disk has forgotten something that it has not got back yet. */
     damaged: z.boolean(),
+    /** It holds committed entries that the leader lacks, and takes no others; earlier versions do not tell. */
+    forked: z.boolean().default(false),
     /** The newest rules that its program knows. */
     rules: z.int().positive().default(FIRST_VERSION),
     /** What its clock says, for people only; earlier versions do not tell. */

@@ -70,6 +70,18 @@ describe('the troubles of a shop', () => {
     expect(told).toEqual([expect.stringMatching(/the others have lost\. Export everything here/)]);
   });
 
+  it('say where lost changes still are, and do not promise that the shop goes on by itself', () => {
+    const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
+    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
+    expect(troublesOf(ENGLISH, health, 'connected')).toMatchObject([
+      { sentence: 'Reading only: too few workstations hold the same records.', help: '' },
+      {
+        tone: 'bad',
+        sentence: expect.stringMatching(/missing here\. They are still on Laser-PC/) as unknown,
+      },
+    ]);
+  });
+
   it('are told in German', () => {
     const german = createWords({ language: 'de', locale: 'de' });
     expect(troublesOf(german, aHealth({ findings: [...FOUND] }), 'connected')[2]).toMatchObject({

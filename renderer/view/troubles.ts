@@ -1,6 +1,6 @@
 /** What concerns everybody on every screen as long as it lasts: what is wrong, and the way out of it. */
 import type { Finding, Health } from '../../shared/contract/health.ts';
-import { findingWords, isForked, whoHelps } from '../../shared/contract/health-words.ts';
+import { findingWords, forkedOthers, isForked, whoHelps } from '../../shared/contract/health-words.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Connection } from '../store/replica.ts';
 import { healthWords } from './health.ts';
@@ -19,7 +19,8 @@ export type Trouble = Readonly<{
 const SHOWN = 3;
 
 /** The worse, the earlier. What is not here is read on the screen of the shop. */
-const URGENT: readonly Finding['code'][] = ['folderGone', 'diskLow', 'ownOlder', 'unreachable', 'clock'];
+const BAD: readonly Finding['code'][] = ['folderGone', 'lostChanges', 'diskLow'];
+const URGENT: readonly Finding['code'][] = [...BAD, 'ownOlder', 'unreachable', 'clock'];
 
 /** The worst first, three at most. */
 export function troublesOf(words: Words, health: Health | null, connection: Connection): readonly Trouble[] {
@@ -29,7 +30,7 @@ export function troublesOf(words: Words, health: Health | null, connection: Conn
   const found = URGENT.flatMap((code) => findings.filter((finding) => finding.code === code)).map(
     (finding): Trouble => ({
       key: finding.code,
-      tone: finding.code === 'folderGone' || finding.code === 'diskLow' ? 'bad' : 'warn',
+      tone: BAD.includes(finding.code) ? 'bad' : 'warn',
       ...findingWords(words, finding),
       way: 'shop',
     }),
@@ -51,5 +52,6 @@ function helpOf(words: Words, health: Health): string {
   // The sentence itself says what helps.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
   const names = whoHelps(words, health);
-  return names === null ? words.t('health.help.moment') : words.t('health.help.switchOn', { names });
+  if (names !== null) return words.t('health.help.switchOn', { names });
+  return forkedOthers(health).length > 0 ? '' : words.t('health.help.moment');
 }

@@ -87,6 +87,7 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
       return { sentence: t('health.findings.clock', { name: finding.name, span: span(finding.ms) }), help };
     case 'older':
     case 'ownOlder':
+    case 'lostChanges':
       return { sentence: t(`health.findings.${code}`, { names: all(finding.names) }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
@@ -108,6 +109,10 @@ export function whoHelps(words: Words, health: Health): string | null {
 
 export const isForked = ({ findings }: Health): boolean => findings.some(({ code }) => code === 'forked');
 
+/** Those that hold changes which this workstation lacks, by name: they can be reached, and help no change to be made. */
+export const forkedOthers = ({ findings }: Health): readonly string[] =>
+  findings.flatMap((finding) => (finding.code === 'lostChanges' ? finding.names : []));
+
 /** The voters that cannot be reached from here, by name. */
 export function missing({ members }: Health): readonly string[] {
   return members.filter((member) => member.voter && !member.reachable).map((member) => member.name);
@@ -126,7 +131,8 @@ function nothingToSpare({ t, all }: Words, health: Health): string {
   const [only] = voters;
   if (only !== undefined && voters.length === 1 && health.members.length > 1)
     return t('health.changesNeed', { name: only.name });
-  const running = all(voters.filter(({ reachable }) => reachable).map(({ name }) => name));
+  const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
+  const running = all(reached.filter((name) => !forkedOthers(health).includes(name)));
   return silent.length === 0
     ? t('health.everyOne', { running })
     : t('health.untilBack', { running, names: all(silent) });
@@ -143,6 +149,7 @@ function readingOnly(words: Words, health: Health): string {
   const { waitingFor } = health;
   if (isForked(health)) return words.t('health.forked');
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
-  if (!waitingFor || waitingFor.names.length === 0) return words.t('health.finding');
-  return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
+  if (waitingFor !== null && waitingFor.names.length > 0)
+    return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
+  return words.t(waitingFor !== null && forkedOthers(health).length > 0 ? 'health.tooFew' : 'health.finding');
 }

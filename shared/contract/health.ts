@@ -48,6 +48,8 @@ export const Finding = z.discriminatedUnion('code', [
   z.object({ code: z.literal('folderGone') }),
   /** It holds changes that the rest of the shop has lost. */
   z.object({ code: z.literal('forked') }),
+  /** The same, seen from the rest: who holds them. */
+  z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);
 export type Finding = z.infer<typeof Finding>;
 

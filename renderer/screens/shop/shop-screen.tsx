@@ -52,8 +52,8 @@ export function ShopScreen() {
       <HealthLine />
       <SampleRecords />
       {findings.length > 0 && (
-        <section className="findings" aria-label={t('shop.disk')}>
-          <h2 className="section-title">{t('shop.disk')}</h2>
+        <section className="findings" aria-label={t('shop.findings')}>
+          <h2 className="section-title">{t('shop.findings')}</h2>
           <ul>
             {findings.map((finding) => {
               const { sentence, help } = findingWords(words, finding);

@@ -19,6 +19,7 @@ export const health: Translation<typeof english> = {
   finding: 'Nur lesen: die Arbeitsplätze finden sich gerade wieder.',
   contradicted: 'Nur lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
   forked: 'Nur lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
+  tooFew: 'Nur lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
   nobodyTells: 'Niemand kann sagen, wessen Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um zu sehen, wessen Daten stimmen.',
   starting: 'Startet',
@@ -62,6 +63,8 @@ export const health: Translation<typeof english> = {
       'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:
       'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
+    lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
+    lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',

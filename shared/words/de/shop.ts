@@ -8,7 +8,7 @@ export const shop: Translation<typeof english> = {
   lastHeard: 'Wie zuletzt gehört',
   health: 'Zustand',
   shownFrom: 'Zu sehen ist, was um <moment/> bekannt war, vor <since/>.',
-  disk: 'Festplatte dieses Arbeitsplatzes',
+  findings: 'Zu beachten',
   workstations: 'Arbeitsplätze',
   explained:
     'Jeder Arbeitsplatz hat alle Daten. Eine Änderung zählt, sobald die meisten sie auf der Festplatte haben; deshalb läuft die Werkstatt weiter, solange die meisten laufen und einander erreichen.',

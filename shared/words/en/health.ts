@@ -16,6 +16,7 @@ export const health = {
   finding: 'Reading only: the workstations are finding each other again.',
   contradicted: 'Reading only: the workstations hold different records. {{decides}}',
   forked: 'Reading only: this workstation holds changes that the others have lost.',
+  tooFew: 'Reading only: too few workstations hold the same records.',
   nobodyTells: 'Nobody can tell whose are right.',
   switchOnToTell: 'Switch on {{names}} to tell whose are right.',
   starting: 'Starting',
@@ -59,6 +60,8 @@ export const health = {
       'The others went on without changes that this workstation has: a data folder was put back from a backup, or a disk was damaged.',
     forkedHelp:
       'Export everything here now, and compare. Then remove this workstation at another one, and let it join again.',
+    lostChanges: 'Changes that were confirmed are missing here. They are still on {{names}}.',
+    lostChangesHelp: 'Export everything there now, and compare. How to go on is told there.',
     folderGone:
       'The data folder of this workstation was removed or moved: it cannot start again with its records.',
     folderGoneHelp: 'Put the folder back, or export everything before PrintRaft is quit here.',

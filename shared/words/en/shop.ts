@@ -6,7 +6,7 @@ export const shop = {
   lastHeard: 'As last heard',
   health: 'Health',
   shownFrom: 'Shown is what was known at <moment/>, <since/> ago.',
-  disk: 'This workstation’s disk',
+  findings: 'Needs a look',
   workstations: 'Workstations',
   explained:
     'Every workstation keeps all records. A change counts once most of them have it on disk, so the shop goes on as long as most of them run and reach each other.',
