@@ -9,6 +9,9 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { MAX_UPLOAD_BYTES } from '../shared/contract/limits.ts';
+import { exportShop } from '../shared/transfer/export.ts';
+import { shopOf } from '../shared/transfer/testing/shops.ts';
 import { freePorts } from './testing/free-ports.ts';
 import { emptyPlace, started } from './testing/place.ts';
 import type { EntryOptions, RunningEntry } from './testing/run-entry.ts';
@@ -197,6 +200,16 @@ describe('files', () => {
     }
     expect(await csv(1, 'activity')).toMatch(/^Number,When \(UTC\),Operator.*\r\n1,\d{4}-/);
     expect(JSON.parse(await csv(1, 'everything'))).toMatchObject({ format: 'printraft-export' });
+  });
+
+  it('that were exported as everything come in again, however long the history', async () => {
+    const past = JSON.stringify({ note: 'x'.repeat(MAX_UPLOAD_BYTES) });
+    const lost = shopOf([{ type: 'filament.create', id: 'Kept', material: 'ASA', colour: 'Teal' }]);
+    const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
+    const { stdout, ...ended } = await said(1, 'import', await write('printraft.json', text));
+    expect(ended).toEqual({ code: 0, stderr: '' });
+    expect(stdout).toContain('printraft.json is brought in: 1 added');
+    expect(await csv(2, 'filament')).toContain('Teal');
   });
 
   it('are kept where --out says, with the mark that spreadsheets look for', async () => {

@@ -79,7 +79,7 @@ export const FILE_COMMANDS: readonly Command[] = [
   ...([...EXPORTS.filter((what) => what !== 'everything'), 'activity', 'everything'] as const).map(exporting),
   {
     words: ['import'],
-    summary: "Bring in a table (CSV), Spoolman's JSON export or the original system's state file.",
+    summary: "Bring in a table (CSV), an export of everything, or Spoolman's or the original system's JSON.",
     positionals: ['FILE'],
     flags: {
       kind: { ...optional, value: 'KIND', about: FILE_KINDS.join(', ') },

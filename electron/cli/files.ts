@@ -1,20 +1,25 @@
 /** Files of records on disk: one that is brought in, one that is kept. */
 import { createReadStream } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
+import { isExport, withoutHistory } from '../../shared/contract/everything.ts';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
+import { drain } from '../../shared/domain/steps.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { fileTrouble } from '../file-trouble.ts';
 import { openBeside } from '../write-beside.ts';
 import { Failure, type Reason } from './failure.ts';
 
 /**
- * Of a file that is to be brought in; of one that is too large, enough for a workstation to say so. Rejects with Failure where
- * it cannot be read: nothing was sent.
+ * Of a file that is to be brought in; of one that is too large, enough for a workstation to say so; of an export of everything,
+ * what is no history. Rejects with Failure where it cannot be read: nothing was sent.
  */
 export async function readBytes(path: string): Promise<Uint8Array> {
-  return buffer(createReadStream(path, { end: MAX_UPLOAD_BYTES })).catch(
-    told('usage', `${path} cannot be read`),
-  );
+  const unreadable = told('usage', `${path} cannot be read`);
+  const bytes = await buffer(createReadStream(path, { end: MAX_UPLOAD_BYTES })).catch(unreadable);
+  if (!isExport(bytes)) return bytes;
+  const whole = bytes.length > MAX_UPLOAD_BYTES ? await readFile(path).catch(unreadable) : bytes;
+  return Buffer.from(drain(withoutHistory(whole.toString())));
 }
 
 /**

@@ -10,12 +10,13 @@ const HOLDS: Readonly<Record<FileKind, string>> = {
   printers: 'printers',
   spools: 'spools',
   jobs: 'jobs',
+  everything: 'an export of everything',
   spoolman: "Spoolman's records",
   original: "the original system's records",
 };
 
 export function tellImport(file: string, answer: ImportAnswer): string {
-  const { kind, applied, counts, warnings, ignored } = answer;
+  const { kind, applied, counts, warnings, ignored, left, leftOut } = answer;
   const { creates, changes, same } = counts;
   const done = applied
     ? `is brought in: ${creates} added, ${changes} changed, ${same} were so already.`
@@ -26,6 +27,9 @@ export function tellImport(file: string, answer: ImportAnswer): string {
     parts.push(warnings.map((note) => warning(file, note)).join('') + (untold > 0 ? more(untold) : ''));
   if (ignored.length > 0)
     parts.push(`Columns that nothing is known of are left out: ${visible(ignored.join(', '))}\n`);
+  if (leftOut !== undefined) parts.push(`Left out, as told above: ${leftOut}.\n`);
+  if (left !== undefined)
+    parts.push(`That is not all of it: bring the same file in again for the remaining ${left}.\n`);
   if (!applied) parts.push('Nothing was changed: this was a dry run.\n');
   return parts.filter((part) => part !== '').join('\n');
 }

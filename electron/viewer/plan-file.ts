@@ -25,7 +25,7 @@ export async function planFile(
 
 /** What programs are told of a plan: of long lists the beginning, with how long they are. */
 export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'commands'> {
-  const { creates, changes, same, errors, warnings, ignored } = plan;
+  const { creates, changes, same, errors, warnings, ignored, left, leftOut } = plan;
   return {
     counts: {
       ...{ creates: creates.length, changes: changes.length, same: same.length },
@@ -36,6 +36,8 @@ export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'command
     errors: errors.slice(0, TOLD).map(inEnglish),
     warnings: warnings.slice(0, TOLD).map(inEnglish),
     ignored,
+    ...(left !== undefined && { left }),
+    ...(leftOut !== undefined && { leftOut }),
   };
 }
 

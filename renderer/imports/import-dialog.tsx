@@ -19,7 +19,9 @@ export function ImportDialog() {
   return (
     <Modal
       title={t('imports.title')}
-      description={t(step.step === 'done' ? 'imports.after' : 'imports.before')}
+      description={t(
+        step.step !== 'done' ? 'imports.before' : step.partly ? 'imports.afterPartly' : 'imports.after',
+      )}
       wide
       onClose={close}
     >
@@ -64,6 +66,8 @@ function Foot({ bring: { step, send, close } }: Readonly<{ bring: Import }>) {
   const { t } = useWords();
   const isDone = step.step === 'done';
   const isNothing = step.step === 'looked' && !isReady(step);
+  const isPart = 'planned' in step && step.planned?.left !== undefined;
+  const bringIn = isPart ? 'imports.importPart' : 'imports.importAll';
   return (
     <footer className="modal-foot">
       {!isDone && (
@@ -74,7 +78,7 @@ function Foot({ bring: { step, send, close } }: Readonly<{ bring: Import }>) {
       {/* One button all along, so that it keeps the focus. */}
       {(isReady(step) || step.step === 'sending' || step.step === 'doubt' || isDone) && (
         <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>
-          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : 'imports.importAll')}
+          {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : bringIn)}
         </BusyButton>
       )}
     </footer>

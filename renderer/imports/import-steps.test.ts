@@ -67,6 +67,15 @@ describe('in a page that was loaded anew', () => {
 });
 
 describe('what was sent', () => {
+  it('without some of its records is not said to be whole', () => {
+    expect(
+      afterSend(ENGLISH, CHOSEN, { ...planned, leftOut: 2 }, { kind: 'accepted', id: 'P1' }),
+    ).toMatchObject({
+      words: 'Brought in: 1 printer added. 2 records cannot be brought in.',
+      partly: true,
+    });
+  });
+
   it('and accepted is done', () => {
     const done = { step: 'done', words: 'Brought in: 1 printer added.' };
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'accepted', id: 'P1' })).toMatchObject(done);

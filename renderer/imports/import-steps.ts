@@ -27,7 +27,8 @@ export type Step =
   | Readonly<{ step: 'sending'; chosen: Chosen; planned: Planned | null }>
   /** It may have been done: the same key for the same commands tells. */
   | Readonly<{ step: 'doubt'; chosen: Chosen; words: string }>
-  | Readonly<{ step: 'done'; chosen: Chosen; words: string }>;
+  /** `partly`: records of it were left out. */
+  | Readonly<{ step: 'done'; chosen: Chosen; words: string; partly?: true }>;
 
 export const CHOOSE: Step = { step: 'choose', said: null, chosen: null };
 
@@ -68,6 +69,7 @@ export function afterSend(words: Words, chosen: Chosen, planned: Planned | null,
         step: 'done',
         chosen,
         words: planned === null ? words.t('imports.did.all') : doneWords(words, planned),
+        ...(planned?.leftOut !== undefined && { partly: true as const }),
       };
     case 'unknown':
       return { step: 'doubt', chosen, words: words.t('imports.unknown') };
@@ -77,6 +79,10 @@ export function afterSend(words: Words, chosen: Chosen, planned: Planned | null,
     }
   }
 }
+
+/** Whether the file is to be looked at again once this is in. @param planned what was sent, where that is known */
+export const goesOn = ({ kind }: Chosen, planned: Planned | null): boolean =>
+  planned === null ? kind === 'everything' : planned.left !== undefined;
 
 /** Whether it can be sent as it is. */
 export function isReady(step: Step): step is Extract<Step, { step: 'looked' }> {

@@ -19,6 +19,7 @@ import {
   afterSend,
   commandOf,
   draftOf,
+  goesOn,
   isReady,
   type Step,
 } from './import-steps.ts';
@@ -104,6 +105,11 @@ export function useImport(): Import {
       lost.current = false;
       keepDraft({ values: outcome.kind === 'accepted' ? {} : draftOf(chosen), doubt: null });
     }
+    if (outcome.kind === 'accepted' && goesOn(chosen, planned)) {
+      if (chosen.file === null) setStep(afterLoss(words, chosen, null));
+      else await look(chosen);
+      return;
+    }
     const next = afterSend(words, chosen, planned, outcome);
     setStep(next);
     // Somebody else was quicker, or the window that had looked at it is gone: what is to be done now is another thing.
@@ -123,8 +129,12 @@ export function useImport(): Import {
     },
     send: () => {
       if (step.step === 'doubt' && doubt.current !== null) void send(step.chosen, null, doubt.current);
-      else if (isReady(step))
-        void send(step.chosen, step.planned, { key: newKey(), command: commandOf(step.planned) });
+      else if (isReady(step)) {
+        const { chosen, planned } = step;
+        // Kept with the draft: after a crash it tells that this was only a part.
+        const kind = planned.left === undefined ? chosen.kind : planned.kind;
+        void send({ ...chosen, kind }, planned, { key: newKey(), command: commandOf(planned) });
+      }
     },
     close() {
       if (step.step === 'doubt') leaveForm(doubt.current, told(step.chosen, { kind: 'unknown' }));

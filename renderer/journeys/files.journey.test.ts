@@ -2,6 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
+import { MAX_FILE_BYTES } from '../../shared/contract/limits.ts';
+import { exportShop } from '../../shared/transfer/export.ts';
+import { shopOf } from '../../shared/transfer/testing/shops.ts';
 import { closeAndOpen, startJourney } from '../testing/journey.ts';
 import {
   button,
@@ -227,3 +230,20 @@ it.runIf(inject('world') === 'browser')(
     await says(dialog, /All of it is here already/);
   },
 );
+
+it('an export of everything comes in, part by part, however long its history is', async () => {
+  const spools = Array.from({ length: 1_100 }, (_, n) => ({
+    ...{ type: 'spool.create' as const, id: `Kept-${n}`, totalMg: 1_000_000, remainingMg: 1_000 + n },
+    filament: { id: 'Kept' },
+  }));
+  const lost = shopOf([{ type: 'filament.create', id: 'Kept', material: 'ASA', colour: 'Teal' }, ...spools]);
+  const past = JSON.stringify({ note: 'x'.repeat(MAX_FILE_BYTES) });
+  const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
+  const dialog = await openImport(await journey().consoles.open(1));
+  await give(dialog, 'printraft.json', text);
+  await says(dialog, /996 records will be added\. 105 more follow/, /who did what stay in the file/);
+  await button(dialog, 'Import this part').click();
+  await says(dialog, /105 records will be added, 996 records stay as they are\./);
+  await button(dialog, 'Import all of it').click();
+  await says(dialog, /Brought in: 105 records added\./);
+});

@@ -1,8 +1,10 @@
 /** Files in and out of this window: what one would bring in, and records kept as one. */
 import { createContext, useContext } from 'react';
+import { EXPORT_START, isExport, withoutHistory } from '../../shared/contract/everything.ts';
 import { type ExportName, exportFileName, type FileKind, type Planned } from '../../shared/contract/files.ts';
 import { MAX_FILE_BYTES, MAX_LONG_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 import { lengthInParts } from '../../shared/contract/long-text.ts';
+import { drain } from '../../shared/domain/steps.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../../shared/transfer/csv.ts';
 import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
@@ -55,7 +57,9 @@ export function createFiles(
     }
   };
   return {
-    async look(file, kind) {
+    async look(chosen, kind) {
+      const file = await toSend(chosen).catch(() => null);
+      if (file === null) return notLooked({ code: 'unreadable' });
       if (file.size > MAX_FILE_BYTES) return notLooked({ code: 'tooLarge', bytes: file.size });
       const read = await base64Of(file);
       if (read === null) return notLooked({ code: 'unreadable' });
@@ -99,6 +103,12 @@ function whyNot(error: unknown): NotLooked {
   if (!(error instanceof RequestFailure)) return { code: 'unknown' };
   const { code, message } = error;
   return code === 'unavailable' || code === 'internal' ? { code } : { code: 'failed', message };
+}
+
+/** The file itself; of an export of everything, what is no history. */
+async function toSend(file: Blob): Promise<Blob> {
+  const start = new Uint8Array(await file.slice(0, EXPORT_START.length).arrayBuffer());
+  return isExport(start) ? new Blob([drain(withoutHistory(await file.text()))]) : file;
 }
 
 /** As many bytes are made letters at once: each is an argument. */

@@ -1,6 +1,6 @@
 /** What bringing a file in would do, in words. Pure. */
 import { flawWords } from '../../shared/contract/file-flaws.ts';
-import type { FileNote, FilePlace, Planned } from '../../shared/contract/files.ts';
+import { type FileNote, type FilePlace, isSheet, type Planned } from '../../shared/contract/files.ts';
 import { sentence } from '../../shared/contract/words.ts';
 import type { SingleInput } from '../../shared/domain/commands.ts';
 import type { Outcome } from '../store/commander.ts';
@@ -47,7 +47,7 @@ export function notBroughtIn(
 
 /** `3 printers`: records of the kind that the file holds. */
 function counted({ t }: Words, { kind }: Planned, count: number): string {
-  const what = kind === null || kind === 'spoolman' || kind === 'original' ? 'records' : kind;
+  const what = kind !== null && isSheet(kind) ? kind : 'records';
   return t(`imports.counted.${what}`, { count });
 }
 
@@ -59,6 +59,7 @@ export function planWords(words: Words, planned: Planned): string {
   const whole = wholeOf(words, planned);
   if (whole !== null) return whole;
   if (errors > 0) return t('imports.errors', { count: errors });
+  if (commands.length === 0 && planned.leftOut !== undefined) return withRest(words, planned, '');
   if (commands.length === 0)
     return same === 0
       ? t('imports.nothing')
@@ -66,7 +67,13 @@ export function planWords(words: Words, planned: Planned): string {
   const part = (what: 'add' | 'change' | 'stay', count: number) =>
     count > 0 ? [t(`imports.would.${what}`, { count, counted: counted(words, planned, count) })] : [];
   const parts = [...part('add', creates), ...part('change', changes), ...part('stay', same)];
-  return t('imports.would.sentence', { parts: parts.join(', ') });
+  return withRest(words, planned, t('imports.would.sentence', { parts: parts.join(', ') }));
+}
+
+/** Behind a sentence: what of the file comes later, or not at all. */
+function withRest({ t }: Words, { left, leftOut }: Planned, said: string): string {
+  const later = left === undefined ? '' : t('imports.left', { count: left });
+  return joined(said, later, leftOut === undefined ? '' : t('imports.leftOut', { count: leftOut }));
 }
 
 /** The same once it is done. */
@@ -75,7 +82,7 @@ export function doneWords(words: Words, planned: Planned): string {
   const part = (what: 'added' | 'changed', count: number) =>
     count > 0 ? [t(`imports.did.${what}`, { counted: counted(words, planned, count) })] : [];
   const parts = [...part('added', planned.counts.creates), ...part('changed', planned.counts.changes)];
-  return t('imports.did.sentence', { parts: parts.join(', ') });
+  return withRest(words, planned, t('imports.did.sentence', { parts: parts.join(', ') }));
 }
 
 export type RowWords = Readonly<{ where: string; id: string; isNew: boolean; words: string }>;

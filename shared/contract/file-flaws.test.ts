@@ -5,7 +5,10 @@ import { type FileFlaw, type FileFlawCode, type FileFlaws, flawWords, said } fro
 
 /** One of each; the compiler asks for a new one where a code is added. */
 const EXAMPLES: FileFlaws = {
-  ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, ownExport: {}, unknownJson: {} },
+  ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
+  ...{ notExport: {}, newerExport: {}, noHistory: {}, anotherHere: {} },
+  equalHere: { id: 'F-1' },
+  leftOut: { flaw: { code: 'missing', params: {} } },
   ...{
     unknownTable: {},
     notSpoolman: {},

@@ -20,7 +20,9 @@ type Plain = Readonly<{
   notText: None;
   damagedJson: None;
   notJson: None;
-  ownExport: None;
+  notExport: None;
+  newerExport: None;
+  noHistory: None;
   unknownJson: None;
   unknownTable: None;
   notSpoolman: None;
@@ -75,6 +77,8 @@ type Plain = Readonly<{
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;
   fullUnknown: None;
+  anotherHere: None;
+  equalHere: Readonly<{ id: string }>;
 }>;
 
 /** Those that are put together from others, or count what has several names. */
@@ -83,6 +87,7 @@ type Made = Readonly<{
   /** Where the file as a whole is told that. */
   at: Readonly<{ line: number; character: number; flaw: FileFlaw }>;
   inList: Readonly<{ flaw: FileFlaw }>;
+  leftOut: Readonly<{ flaw: FileFlaw }>;
   shape: Readonly<{ shape: ShapeFlaw }>;
   oneOf: Readonly<{ words: readonly string[] }>;
   /** Each way is columns that are enough together. */
@@ -110,6 +115,7 @@ const MADE: { readonly [C in keyof Made]: Say<C> } = {
   at: (words, { line, character, flaw }) =>
     words.t('imports.wrong.at', { line, character, why: flawWords(words, flaw) }),
   inList: (words, { flaw }) => words.t('imports.wrong.inList', { why: flawWords(words, flaw) }),
+  leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: flawWords(words, flaw) }),
   shape: (words, { shape }) => shapeWords(words, shape),
   oneOf: ({ t }, { words }) => t('imports.wrong.oneOf', { words: words.join(', ') }),
   columnsMissing: ({ t, all }, { ways }) =>

@@ -7,8 +7,8 @@ import { MAX_FILE_BYTES } from './limits.ts';
 /** Tables as CSV. */
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
 export type SheetName = (typeof SHEET_NAMES)[number];
-/** What can be brought in: a table, Spoolman's JSON export, the original system's state file. */
-export const FILE_KINDS = [...SHEET_NAMES, 'spoolman', 'original'] as const;
+/** What can be brought in: a table, an export of everything, Spoolman's JSON export, the original system's state file. */
+export const FILE_KINDS = [...SHEET_NAMES, 'everything', 'spoolman', 'original'] as const;
 export type FileKind = (typeof FILE_KINDS)[number];
 
 export const isSheet = (kind: FileKind): kind is SheetName =>
@@ -57,6 +57,10 @@ export type Planned = Readonly<{
   ignored: readonly string[];
   /** All of them in their order; none where anything is wrong. */
   commands: readonly SingleInput[];
+  /** Of an export of everything: records that do not fit this time, and come with the same file again. */
+  left?: number;
+  /** Of the same: records that the rules refuse. Each is among the warnings. */
+  leftOut?: number;
 }>;
 
 /** What can be kept as a file. */

@@ -26,6 +26,12 @@ export const ImportAnswer = z.object({
   errors: z.array(Note).max(TOLD),
   warnings: z.array(Note).max(TOLD),
   ignored: z.array(z.string()).meta({ description: 'Headers that no column answers to.' }),
+  left: count.optional().meta({
+    description: 'Of an export of everything: records that come with the same file again, under a new key.',
+  }),
+  leftOut: count
+    .optional()
+    .meta({ description: 'Of the same: records that the rules refuse; each is among the warnings.' }),
 });
 export type ImportAnswer = z.output<typeof ImportAnswer>;
 export type ImportRow = z.output<typeof Row>;

@@ -1,17 +1,15 @@
 /** Everything that a shop keeps as one JSON text, for people who leave, look or keep a copy in another place. */
+import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import type { Archive, State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
 import { filed } from './filed.ts';
-
-export const EXPORT_FORMAT = 'printraft-export';
-export const EXPORT_VERSION = 1;
 
 /** Roughly how many characters a piece has. */
 const PIECE = 32_768;
 
 /**
  * The pieces of a text `{format, version, filaments, spools, printers, jobs, prints, activity}`, one record a line:
- * nothing big is built at once, and other work can have a turn in between.
+ * nothing big is built at once, and other work can have a turn in between. `withoutHistory` goes by that order and those lines.
  * @param state which has to stay as it is until the last piece is taken: a copy, if it is one that changes
  */
 export function* exportShop(state: State): Generator<string, undefined> {

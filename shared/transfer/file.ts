@@ -3,8 +3,9 @@
  * entry of the shop's log, so that all of them are made or none. What is too much is refused before much is done
  * about it. Rows that say nothing new are no changes.
  */
+import { isExport, withoutHistory } from '../contract/everything.ts';
 import { type FileFlaws, type Said, said } from '../contract/file-flaws.ts';
-import { type FileKind, type FileNote, type FileRow, isSheet } from '../contract/files.ts';
+import { type FileKind, type FileNote, type FileRow, isSheet, type SheetName } from '../contract/files.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { madeBy, MAX_BATCH, MAX_MADE, type SingleCommand } from '../domain/commands.ts';
@@ -14,6 +15,7 @@ import { parseCsv } from './csv.ts';
 import { decodeSteps } from './decode.ts';
 import { planSteps } from './plan.ts';
 import { notText, type Recognised, recognise } from './recognise.ts';
+import { restoreSteps } from './restore.ts';
 import { seedSteps } from './seed.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
@@ -36,6 +38,10 @@ export type FilePlan = Readonly<{
   ignored: readonly string[];
   /** None where anything is wrong. */
   commands: readonly SingleCommand[];
+  /** Of an export of everything: records that do not fit this time, and come with the same file again. */
+  left?: number;
+  /** Of the same: records that the rules refuse. Each is among the warnings. */
+  leftOut?: number;
 }>;
 
 /** A plan of which nothing came but what is wrong. */
@@ -49,7 +55,8 @@ export const noPlan = (errors: readonly FileNote[]): FilePlan => ({
  * @param state which has to stay as it is until the last step
  */
 export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Generator<undefined, FilePlan> {
-  if (!isSheet(kind) && bytes.length > MAX_JSON_BYTES) return noPlan([TOO_LONG]);
+  const shrinks = kind === 'everything' && isExport(bytes);
+  if (!isSheet(kind) && !shrinks && bytes.length > MAX_JSON_BYTES) return noPlan([TOO_LONG]);
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) {
     const { line, column, message, why } = decoded;
@@ -58,7 +65,7 @@ export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Gen
   yield;
   const { overflow, ...planned } = isSheet(kind)
     ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { most: MOST })
-    : yield* jsonSteps(kind, decoded.text, state);
+    : yield* jsonSteps(kind, shrinks ? yield* withoutHistory(decoded.text) : decoded.text, state);
   const what = isSheet(kind) ? 'rows' : 'records';
   if (overflow !== null) return noPlan([tooMany(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
   const plan: FilePlan = { ...noPlan([]), ...planned };
@@ -71,7 +78,10 @@ export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Gen
   return noPlan([tooMany(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
-function* jsonSteps(kind: 'spoolman' | 'original', text: string, state: State) {
+const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: seedSteps } as const;
+
+function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: State) {
+  if (text.length > MAX_JSON_BYTES) return { ...noPlan([TOO_LONG]), overflow: null };
   if (hasTooManyValues(text)) return { ...noPlan([said('tooManyValues')]), overflow: null };
   yield;
   let json: unknown;
@@ -81,11 +91,12 @@ function* jsonSteps(kind: 'spoolman' | 'original', text: string, state: State) {
     return { ...noPlan([{ path: '', ...said('notJson') }]), overflow: null };
   }
   yield;
-  return yield* (kind === 'spoolman' ? spoolmanSteps : seedSteps)(json, state, { most: MOST });
+  return yield* SOURCES[kind](json, state, { most: MOST });
 }
 
 /** What a file is of which nobody said it, or why it is nothing that can be brought in. */
 export function* kindSteps(bytes: Uint8Array): Generator<undefined, Recognised> {
+  if (isExport(bytes)) return { kind: 'everything', sure: true };
   const why = notText(bytes);
   if (why !== null) return { kind: null, ...why };
   const decoded = yield* decodeSteps(bytes);

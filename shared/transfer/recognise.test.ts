@@ -32,6 +32,7 @@ describe('JSON', () => {
     ['a list', '[{"id":1,"filament":{}}]', { kind: 'spoolman', sure: true }],
     ['spools', '{"spools":[]}', { kind: 'spoolman', sure: true }],
     ['printers', '{"printers":{},"filaments":{}}', { kind: 'original', sure: true }],
+    ['our own format', '{"format":"printraft-export","spools":[]}', { kind: 'everything', sure: true }],
     ['filaments with a type', '{"filaments":{"F1":{"type":"PLA"}}}', { kind: 'original', sure: false }],
     ['other filaments', '{"filaments":[{"density":1.2}]}', { kind: 'spoolman', sure: false }],
   ])('of %s is told by what is in it', (_what, text, known) => {
@@ -41,7 +42,6 @@ describe('JSON', () => {
   it.each([
     ['damaged', '{"spools":[', /damaged/],
     ['of something else', '{"hello":1}', /no program that is known/],
-    ['an export of everything', '{"format":"printraft-export","spools":[]}', /export of everything/],
   ])('that is %s is nothing, and why', (_what, text, why) => {
     const said = recognise(text);
     expect(said.kind === null && said.message).toMatch(why);

@@ -1,4 +1,5 @@
 /** What a file is of which nobody said it, by what stands in it. Its name says nothing: all of these are called anything. */
+import { EXPORT_FORMAT } from '../contract/everything.ts';
 import { type Said, said } from '../contract/file-flaws.ts';
 import { type FileKind, SHEET_NAMES } from '../contract/files.ts';
 import { parseCsv } from './csv.ts';
@@ -41,7 +42,7 @@ function ofJson(text: string): Recognised {
   if (Array.isArray(json)) return { kind: 'spoolman', sure: true };
   const fields: Fields = isFields(json) ? json : {};
   const has = (...names: string[]) => names.some((name) => name in fields);
-  if (fields['format'] === 'printraft-export') return nothing(said('ownExport'));
+  if (fields['format'] === EXPORT_FORMAT) return { kind: 'everything', sure: true };
   if (has('spools', 'vendors')) return { kind: 'spoolman', sure: true };
   if (has('printers', 'jobs', 'print_jobs')) return { kind: 'original', sure: true };
   // Both have filaments. The original's hold grams and a colour by name.

@@ -19,6 +19,10 @@ export type SourcePlan = Readonly<{
   warnings: readonly PathNote[];
   /** It is more than may be done at once: after so many records it was given up, and nothing else is told. */
   overflow: number | null;
+  /** Records that do not fit this time, and come with the same file again. */
+  left?: number;
+  /** Of the same: records that the rules refuse. Each is among the warnings. */
+  leftOut?: number;
 }>;
 
 /** More than an id may have: a longer name is cut, since it stands in everything that is told of its record. */

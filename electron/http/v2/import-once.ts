@@ -103,11 +103,15 @@ function planned(kind: FileKind, { creates, changes, same }: FilePlan): Contents
 function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
-    const { creates, same, warnings } = yield* fileSteps(kind, bytes, state);
+    const { creates, same, warnings, left = 0, leftOut } = yield* fileSteps(kind, bytes, state);
+    // What an export of everything would make now is its next part.
+    const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
       tables,
-      rows: [...same, ...creates].map(({ id, path = '' }) => ({ place: { path }, id })),
+      rows: rows.map(({ id, path = '' }) => ({ place: { path }, id })),
       warnings,
+      leftOut,
+      ...(next > 0 && { left: next }),
     };
   }
   const decoded = yield* decodeSteps(bytes);

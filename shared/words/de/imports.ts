@@ -5,7 +5,7 @@ export const imports: Translation<typeof english> = {
   title: 'Importieren',
   before: 'Nichts ändert sich, bevor zu sehen war, was sich ändern würde.',
   after: 'Die ganze Datei ist übernommen.',
-  drop: 'Datei hier ablegen: eine Tabelle (CSV) mit Druckern, Filament, Spulen oder Aufträgen, ein Export aus Spoolman oder <name>state_node_….json</name> des alten Systems.',
+  drop: 'Datei hier ablegen: eine Tabelle (CSV) mit Druckern, Filament, Spulen oder Aufträgen, ein Export aus PrintRaft oder Spoolman oder <name>state_node_….json</name> des alten Systems.',
   choose: 'Datei wählen …',
   chooseAgain:
     'Bitte {{file}} noch einmal wählen: Dieses Fenster wurde neu geladen, und von der Datei ist nichts importiert.',
@@ -14,6 +14,12 @@ export const imports: Translation<typeof english> = {
   file: 'Datei',
   looking: 'Wird angesehen …',
   importAll: 'Alles importieren',
+  importPart: 'Diesen Teil importieren',
+  left_one: 'Ein weiterer folgt im nächsten Teil.',
+  left_other: '{{count}} weitere folgen in den nächsten Teilen.',
+  leftOut_one: 'Ein Datensatz lässt sich nicht übernehmen.',
+  leftOut_other: '{{count}} Datensätze lassen sich nicht übernehmen.',
+  afterPartly: 'Die Datei noch einmal wählen, um zu sehen, was ausgelassen wurde und warum.',
   checkAgain: 'Erneut prüfen',
   close: 'Schließen',
   cancel: 'Abbrechen',
@@ -37,6 +43,7 @@ export const imports: Translation<typeof english> = {
     filament: 'Filament (CSV)',
     spools: 'Spulen (CSV)',
     jobs: 'Aufträge (CSV)',
+    everything: 'Gesamtexport aus PrintRaft (JSON)',
     spoolman: 'Export aus Spoolman (JSON)',
     original: 'Zustandsdatei des alten Systems (JSON)',
   },
@@ -168,8 +175,14 @@ export const imports: Translation<typeof english> = {
       'Das ist keine Textdatei: eine Tabelle (CSV) oder den Export eines anderen Programms (JSON) wählen.',
     damagedJson: 'Die Datei beginnt wie JSON und ist keines: sie ist beschädigt oder nicht ganz gespeichert.',
     notJson: 'Die Datei ist kein JSON.',
-    ownExport:
-      'Das ist ein Export von allem, zum Aufbewahren und für andere Programme. Tabellen kommen als CSV herein.',
+    notExport: 'Das ist kein Gesamtexport aus PrintRaft.',
+    newerExport: 'Dieser Export stammt aus einem neueren PrintRaft: hier aktualisieren.',
+    noHistory:
+      'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Laufende Aufträge warten wieder.',
+    anotherHere: 'diese ID hat hier ein anderer Datensatz: die Datei in eine neue Werkstatt importieren',
+    equalHere:
+      'dieses Filament gibt es hier als {{id}}: erst die Beispieldaten entfernen, oder die Datei in eine neue Werkstatt importieren',
+    leftOut: 'ausgelassen: {{why}}',
     unknownJson:
       'Dieses JSON ist von keinem hier bekannten Programm: es hat keine Spulen, Filamente oder Drucker.',
     unknownTable:

@@ -130,7 +130,7 @@ export const shop = {
   records: {
     title: 'Records',
     explained:
-      'Everything that the shop keeps, its history too, as one file of yours: to look at, or to leave. Single tables are exported on their screens. Tables, exports of Spoolman and the old system’s files come in by Import.',
+      'Everything that the shop keeps, its history too, as one file of yours: as a backup, or to leave. Single tables are exported on their screens. Import takes tables, exports of Spoolman, the old system’s files, and this one without its history.',
     everything: 'Export everything (JSON)',
   },
   samples: {

@@ -1,0 +1,57 @@
+/** An export of everything, read: the records that are not over. */
+import { z } from 'zod';
+import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
+import { issueSaid, said } from '../contract/file-flaws.ts';
+import { isOver } from '../domain/indexes.ts';
+import type { Change, State } from '../domain/model.ts';
+import { SHAPES } from '../domain/shapes.ts';
+import { Tables } from '../domain/tables.ts';
+import { type PathNote, pathText } from './source.ts';
+import { MAX_WRONG } from './wrong.ts';
+
+const RECORDS = {
+  filaments: z.object(SHAPES.filaments),
+  spools: z.object(SHAPES.spools),
+  printers: z.object(SHAPES.printers),
+  jobs: z.object(SHAPES.jobs),
+} as const;
+
+const Head = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
+const list = z.custom<readonly unknown[]>(Array.isArray);
+const Lists = z.object({ filaments: list, spools: list, printers: list, jobs: list });
+
+/** More than any record has of anything. A schema tells of each item what is wrong with it, which takes seconds for a hostile list. */
+const MAX_ITEMS = 1_000;
+const hasLongList = (record: unknown): boolean =>
+  typeof record === 'object' &&
+  record !== null &&
+  Object.values(record).some((value) => Array.isArray(value) && value.length > MAX_ITEMS);
+
+type Wrong = Readonly<{ errors: readonly PathNote[] }>;
+
+/**
+ * In steps, one a record. Gives a shop that holds them, to be read only: what it counts of them is not kept up.
+ * @param json what was parsed of the file
+ */
+export function* readExport(json: unknown): Generator<undefined, State | Wrong> {
+  const version = Head.safeParse(json).data?.version ?? null;
+  if (version !== null && version > EXPORT_VERSION) return { errors: [{ path: '', ...said('newerExport') }] };
+  const lists = Lists.safeParse(json).data;
+  if (version === null || lists === undefined) return { errors: [{ path: '', ...said('notExport') }] };
+  const shop = new Tables();
+  const errors: PathNote[] = [];
+  for (const table of Lists.keyof().options)
+    for (const [position, record] of lists[table].entries()) {
+      if (hasLongList(record))
+        return { errors: [{ path: pathText([table, position]), ...said('notExport') }] };
+      const { data: entity, error } = RECORDS[table].safeParse(record);
+      for (const issue of error?.issues ?? [])
+        errors.push({ path: pathText([table, position, ...issue.path]), ...issueSaid(issue) });
+      if (errors.length >= MAX_WRONG) return { errors };
+      // Each table has its own schema; the compiler cannot see that across a union.
+      if (entity !== undefined && !('status' in entity && isOver(entity)))
+        shop.commit([{ table, id: entity.id, entity } as Change]);
+      yield;
+    }
+  return errors.length > 0 ? { errors } : shop;
+}

@@ -1,0 +1,201 @@
+/** What was exported as everything makes a shop again. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { withoutHistory } from '../contract/everything.ts';
+import { SHEET_NAMES } from '../contract/files.ts';
+import type { CommandInput } from '../domain/commands.ts';
+import { isOver } from '../domain/indexes.ts';
+import type { Job } from '../domain/model.ts';
+import { inQueueOrder } from '../domain/queue.ts';
+import { drain } from '../domain/steps.ts';
+import { Tables } from '../domain/tables.ts';
+import { commandLogs } from '../domain/testing/commands.ts';
+import { exportShop } from './export.ts';
+import { type FilePlan, fileSteps, kindSteps, MAX_JSON_BYTES } from './file.ts';
+import { SHEETS } from './sheets/index.ts';
+import { send } from './testing/bring-in.ts';
+import { shopOf, shops } from './testing/shops.ts';
+
+const any = fc.oneof(shops, commandLogs.map(shopOf));
+const exported = (shop: Tables) => [...exportShop(shop)].join('');
+const bytesOf = (text: string) => new TextEncoder().encode(text);
+
+function restore(text: string, into: Tables): FilePlan {
+  const plan = drain(fileSteps('everything', bytesOf(text), into));
+  send(plan.commands, into);
+  return plan;
+}
+
+/** What people entered of each record that is not over, by its path. */
+function entered(shop: Tables): ReadonlyMap<string, readonly string[]> {
+  const kept = ['status', 'copies', 'done'];
+  return new Map(
+    SHEET_NAMES.map((name) => SHEETS[name]).flatMap(({ table, columns, rows }) =>
+      [...rows(shop, false)]
+        .filter((row) => table !== 'jobs' || !isOver(row as Job))
+        .map((row) => [
+          `${table}.${String(row['id'])}`,
+          columns
+            .filter(({ computed, field }) => !computed && !kept.includes(field))
+            .map(({ write }) => write(row)),
+        ]),
+    ),
+  );
+}
+
+const product = { material: 'PLA', colour: 'Red' };
+const spool = (id: string, note = ''): CommandInput => ({
+  ...{ type: 'spool.create', id, note, filament: { product } },
+  ...{ totalMg: 1_000_000, remainingMg: 1_000_000 },
+});
+const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
+  ...{ type: 'job.create', id, spool: on, file: `${id}.gcode`, weightMg },
+});
+
+it('every record comes as it was, or is told of; the same file again does nothing', () => {
+  fc.assert(
+    fc.property(any, (shop) => {
+      const other = new Tables();
+      const { errors, warnings } = restore(exported(shop), other);
+      expect(errors).toEqual([]);
+      const told = new Set(warnings.map(({ path }) => path));
+      const there = entered(other);
+      for (const [path, fields] of entered(shop))
+        if (!told.has(path)) expect(there.get(path), path).toEqual(fields);
+      // Whatever is in use comes: only a job can lack its grams, and a retired spool its product.
+      for (const { id, retired } of shop.spools.values())
+        if (!retired) expect(told).not.toContain(`spools.${id}`);
+      expect([...told].filter((path) => /^(filaments|printers)/.test(path ?? ''))).toEqual([]);
+      expect(restore(exported(shop), other)).toMatchObject({ commands: [], errors: [] });
+    }),
+    { numRuns: 200 },
+  );
+});
+
+it('jobs wait in the order in which they did, however they were moved', () => {
+  const ids = ['E', 'B', 'A', 'D', 'C'];
+  const id = fc.constantFrom(...ids);
+  const placed = fc.record({ priority: fc.nat(1), dueAt: fc.option(fc.nat(3)) });
+  const move = fc.record({ type: fc.constant('job.move' as const), id, before: fc.option(id) });
+  const queueOf = ({ jobs }: Tables) => [...jobs.values()].sort(inQueueOrder).map((one) => one.id);
+  fc.assert(
+    fc.property(fc.array(placed, { minLength: 5, maxLength: 5 }), fc.array(move), (places, moves) => {
+      const jobs = ids.map((one, n) => ({ ...job(one, 1), ...places[n] }));
+      const [shop, other] = [shopOf([spool('S'), ...jobs, ...moves]), new Tables()];
+      restore(exported(shop), other);
+      expect(queueOf(other)).toEqual(queueOf(shop));
+    }),
+    { numRuns: 300 },
+  );
+});
+
+it('a job whose grams were weighed away is left out alone, and comes once they are there', () => {
+  const weighed = (remainingMg: number) => ({ type: 'spool.weigh', id: 'S', remainingMg, note: '' }) as const;
+  const text = exported(
+    shopOf([spool('S'), spool('T'), job('big', 400_000), job('other', 1, 'T'), weighed(390_000)]),
+  );
+  const other = new Tables();
+  const { warnings, leftOut } = restore(text, other);
+  expect(leftOut).toBe(1);
+  expect(warnings).toMatchObject([
+    { why: { code: 'noHistory' } },
+    { path: 'jobs.big', message: expect.stringMatching(/^left out: .*390/) as unknown },
+  ]);
+  expect([...other.jobs.keys()]).toEqual(['other']);
+  send([weighed(500_000)], other);
+  expect(restore(text, other).creates).toEqual([{ path: 'jobs', id: 'big' }]);
+});
+
+it.each([
+  ['many records', 2_500, ''],
+  ['long ones', 900, 'ü'.repeat(500)],
+])('%s come in parts, each of which says how many are left', (_what, count, note) => {
+  const text = exported(shopOf(Array.from({ length: count }, (_, n) => spool(`S${n}`, note))));
+  const other = new Tables();
+  let parts = 0;
+  for (let left = count; left > 0; parts++) {
+    const plan = restore(text, other);
+    expect(plan.errors).toEqual([]);
+    left = plan.left ?? 0;
+    expect(other.spools.size + left).toBe(count);
+  }
+  expect(parts).toBeGreaterThan(1);
+});
+
+describe('in a shop that has records', () => {
+  const text = exported(shopOf([spool('S'), job('J', 1)]));
+
+  it('those that were changed since stay as they are', () => {
+    const since = shopOf([spool('S', 'newer'), job('J', 1), { type: 'job.cancel', id: 'J' }]);
+    expect(restore(text, since)).toMatchObject({ commands: [], errors: [], warnings: [] });
+  });
+
+  it('the same filament under another id keeps all of it out, and not only its spools', () => {
+    const other = shopOf([{ type: 'filament.create', id: 'Sample', ...product }]);
+    expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ why: { code: 'equalHere' } }] });
+  });
+
+  it('another job under the same id keeps out only that one', () => {
+    const other = shopOf([spool('S'), { ...job('J', 1), file: 'another.gcode' } as CommandInput]);
+    expect(restore(text, other)).toMatchObject({ errors: [], leftOut: 1 });
+  });
+
+  it('another one under the same id keeps all of it out', () => {
+    const other = shopOf([{ ...spool('S'), totalMg: 2_000_000 } as CommandInput]);
+    expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ path: 'spools.S' }] });
+  });
+});
+
+describe('its history', () => {
+  it('is all that is cut away', () => {
+    fc.assert(
+      fc.property(any, (shop) => {
+        const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
+        const cut = drain(withoutHistory(exported(shop)));
+        expect(JSON.parse(cut)).toEqual({
+          ...whole,
+          jobs: whole['jobs']?.filter((one) => !isOver(one)),
+          prints: undefined,
+          activity: undefined,
+        });
+        expect(drain(withoutHistory(cut))).toBe(cut);
+      }),
+    );
+  });
+
+  it('is not looked for among endless lines', () => {
+    const text = exported(new Tables()).replace('"jobs":[', `$&${'\n'.repeat(100_000)}`);
+    expect(drain(withoutHistory(text))).toBe(text);
+  });
+
+  it('may be longer than any other JSON', () => {
+    const past = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
+    const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${past}`);
+    expect(drain(kindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
+    expect(restore(text, new Tables()).creates).toHaveLength(2);
+  });
+});
+
+describe('a file', () => {
+  const text = exported(shopOf([spool('S')]));
+
+  it('that was laid out anew comes all the same', () => {
+    expect(restore(JSON.stringify(JSON.parse(text), null, 2), new Tables()).creates).toHaveLength(2);
+  });
+
+  it.each([
+    ['ends too early', text.slice(0, 200), /not JSON/],
+    ['is of a later version', text.replace('"version":1', '"version":2'), /newer PrintRaft/],
+    [
+      'has a list without end',
+      text.replace('"moreHexes":[]', `"moreHexes":[${'1,'.repeat(400_000)}1]`),
+      /no export/,
+    ],
+    ['is another JSON', '{"spools":[]}', /no export of everything/],
+    ['has a record of another shape', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
+  ])('that %s brings nothing, and says why', (_what, wrong, why) => {
+    const { commands, errors } = restore(wrong, new Tables());
+    expect(commands).toEqual([]);
+    expect(errors[0]?.message).toMatch(why);
+  });
+});
