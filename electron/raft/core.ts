@@ -103,6 +103,8 @@ function handle(server: Server, input: Input): void {
       return stepDown(server);
     case 'listen':
       return listen(server);
+    case 'writeCommit':
+      return server.durability.hardStateChanged();
     case 'read':
       return read(server, input.ref);
     case 'behind':

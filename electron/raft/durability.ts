@@ -46,7 +46,7 @@ export class Durability {
     this.#now += 1;
   }
 
-  /** Term or vote changed. */
+  /** Term or vote changed, or the commit index is to be written. */
   hardStateChanged(): void {
     this.#changed = true;
   }

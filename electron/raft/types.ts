@@ -155,6 +155,11 @@ export type Input =
   | Readonly<{ type: 'stepDown' }>
   /** Was away (woken): as `stepDown`, and no campaign before a whole election timeout of listening. */
   | Readonly<{ type: 'listen' }>
+  /**
+   * Write the commit index now; else it goes to disk only with whatever is written next. Raft does not need it there (fig. 2),
+   * but a node that is started while it has no leader applies no further.
+   */
+  | Readonly<{ type: 'writeCommit' }>
   /** Ask for an index at which a read is linearizable. `ref` comes back in `readable` or `notReadable`. */
   | Readonly<{ type: 'read'; ref: number }>
   /** Whether what was said to be applied, and is not yet, is more than this node should hold. */

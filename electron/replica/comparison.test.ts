@@ -138,8 +138,7 @@ it('a replica that holds what the others have lost by a restored disk says so, k
       message: expect.stringContaining(FORKED) as unknown,
     });
   expect(await write(shop, away, 1)).toMatchObject([{ ok: true }]);
-  // That the last one counts was not on its disk yet.
-  expect(running.shop.printers.size).toBe(EVERY - 1);
+  expect(running.shop.printers.size).toBe(EVERY);
   const others = [restored, away].map((id) => shop.node(id).running);
   await shop.until('the others know', () => others.every(({ peers }) => peers.get(holder)?.forked));
   for (const other of others) expect(other.status()).toMatchObject({ forked: false, reachableVoters: 2 });

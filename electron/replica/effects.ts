@@ -8,6 +8,7 @@ export function carryOut(parts: Parts, effect: Effect): void {
   const { links, storage, driver, committed, state, outbox, proposals } = parts;
   switch (effect.type) {
     case 'persist':
+      parts.knownCommit.written(effect.hardState.commit);
       return parts.disk.push(effect);
     case 'send':
       return links.send(effect.to, onWire(effect.message));

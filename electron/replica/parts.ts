@@ -10,6 +10,7 @@ import { Driver } from './driver.ts';
 import { carryOut } from './effects.ts';
 import type { Proposal } from './envelope.ts';
 import { DivergedError } from './errors.ts';
+import { KnownCommit } from './known-commit.ts';
 import { LocalState } from './local-state.ts';
 import { NO_METERS } from './meters.ts';
 import { coreOptions, defaultTiming, type ReplicaOptions } from './options.ts';
@@ -28,6 +29,7 @@ export type Parts = Readonly<{
   driver: Driver;
   ticks: Ticks;
   disk: DiskQueue;
+  knownCommit: KnownCommit;
   committed: Committed;
   state: LocalState;
   outbox: Outbox;
@@ -87,6 +89,10 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     durable: (write) => driver.input({ type: 'persisted', write }),
     failed,
   });
+  const commit = () => driver.view().commit;
+  const knownCommit = new KnownCommit(restored.hardState.commit, commit, () =>
+    driver.input({ type: 'writeCommit' }),
+  );
   const proposals = new Proposals(whole.propose);
   const comparison = new Comparison({
     id,
@@ -150,6 +156,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     driver,
     ticks,
     disk,
+    knownCommit,
     committed,
     state,
     outbox,

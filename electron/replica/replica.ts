@@ -4,7 +4,7 @@
  *
  * - `driver.ts` steps the core, one input at a time, and hands out its effects in order, which
  *   `effects.ts` takes to the parts below; `ticks.ts` says when its time passes;
- * - `disk-queue.ts` makes them durable, many in one fsync; `snapshot-chunks.ts` moves snapshots' bytes;
+ * - `disk-queue.ts` makes them durable, many in one fsync, and `known-commit.ts` the commit index in a pause; `snapshot-chunks.ts` moves snapshots' bytes;
  * - `local-state.ts` applies what is committed (`committed.ts` says when) to the state machine (`machine.ts`) and takes snapshots;
  * - `outbox.ts` brings this node's writes and reads to whoever leads and answers them;
  * - `witness.ts` has a lone voter wait for a second disk;
@@ -319,6 +319,7 @@ export class Replica {
     const { id, on } = this.#options;
     // Time counts in a shop where nothing is written, too.
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
+    this.#parts.knownCommit.beat();
     this.#parts.exchange.beat();
     on.status();
     on.beat();
@@ -359,6 +360,7 @@ export class Replica {
 
   async #stop(): Promise<void> {
     const { links, storage } = this.#options;
+    if (!this.#halted) this.#parts.knownCommit.flush();
     this.#halt();
     await links.stop();
     await this.#parts.state.stop();

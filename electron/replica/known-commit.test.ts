@@ -1,0 +1,42 @@
+/** Who is switched on first in the morning has no leader to tell it what counts. */
+import { expect, it } from 'vitest';
+import { openShop, type Shop } from './testing/shop.ts';
+import { addPrinter } from './testing/workplace.ts';
+
+const IDS = ['a', 'b', 'c'];
+
+async function withOneChange(): Promise<Shop> {
+  const shop = await openShop();
+  const leader = await shop.ready();
+  await shop.settled(shop.node(leader).running.submit(addPrinter('MK4S')));
+  await shop.until('all have it', () => IDS.every((id) => shop.node(id).running.shop.printers.size === 1));
+  return shop;
+}
+
+it('a workstation that was quit shows the last change when it is started alone', async () => {
+  const shop = await withOneChange();
+  await Promise.all(IDS.map((id) => shop.stop(id)));
+  for (const id of IDS) {
+    await shop.start(id);
+    await shop.run(100);
+    expect(shop.node(id).running.shop.printers.size).toBe(1);
+    await shop.stop(id);
+  }
+});
+
+it('that the last change counts is on every disk soon after it, by one write', async () => {
+  const shop = await withOneChange();
+  let writes = 0;
+  for (const { storage } of IDS.map((id) => shop.node(id))) {
+    const append = storage.append.bind(storage);
+    storage.append = (given) => {
+      writes += 1;
+      return append(given);
+    };
+  }
+  await shop.run(1_500);
+  for (const { storage, running } of IDS.map((id) => shop.node(id)))
+    expect(storage.hardState.commit).toBe(running.appliedIndex);
+  await shop.run(10_000);
+  expect(writes).toBe(IDS.length);
+});
