@@ -70,7 +70,7 @@ function hearing(
   const peers = new Map(
     said.map(([clockAheadMs, rules], n) => [
       `n-${n + 2}`,
-      { applied: 9, last: 9, damaged: false, forked: false, rules, clockAheadMs },
+      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, rules, clockAheadMs },
     ]),
   );
   return { ...known, status: { ...known.status, peers } };
@@ -115,7 +115,15 @@ describe('what is found about a workstation by what the others say', () => {
 
   it('is who holds changes that it has lost', () => {
     const known = knowledge(3, 2);
-    const said = { applied: 9, last: 9, damaged: false, forked: true, rules: RULES_VERSION, clockAheadMs: 0 };
+    const said = {
+      applied: 9,
+      last: 9,
+      lag: 0,
+      damaged: false,
+      forked: true,
+      rules: RULES_VERSION,
+      clockAheadMs: 0,
+    };
     const { findings } = healthOf({ ...known, status: { ...known.status, peers: new Map([['n-3', said]]) } });
     expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
   });

@@ -114,8 +114,7 @@ function memberOf({ self, status, learned }: Knowledge, member: KnownMember): Me
   const peer = status.peers.get(id);
   const reachable = own || status.connected.has(id);
   const told = learned.get(id);
-  // The furthest log that anybody told of, against what this one has applied.
-  const applied = own ? status.applied : peer?.applied;
+  const lag = own ? Math.max(0, status.core.commit - status.applied) : (peer?.lag ?? null);
   return {
     id,
     name,
@@ -127,6 +126,6 @@ function memberOf({ self, status, learned }: Knowledge, member: KnownMember): Me
     link: addresses[0] ?? null,
     pinned,
     leaving: leaving !== null,
-    lag: applied === undefined || !reachable ? null : Math.max(0, status.core.commit - applied),
+    lag: reachable ? lag : null,
   };
 }

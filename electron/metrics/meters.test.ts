@@ -80,15 +80,15 @@ describe('the metrics of a workstation', () => {
     });
   });
 
-  it('tell for how long the event loop was held up, to each who asks since he asked last', async () => {
+  it('tell for how long the event loop was held up, to everybody who asks', async () => {
     const made = new Meters();
-    const told = async () =>
-      valueOf(await made.text(NO_SHOP), 'printraft_event_loop_delay_seconds{quantile="1"}');
-    expect(await told()).toBe(0);
     for (const ms of [0, 0.2, 300]) made.late(ms);
     expect(made.lately().delayMs).toBeCloseTo(300, -1);
-    expect(await told()).toBeCloseTo(0.3);
-    expect(await told()).toBe(0);
+    for (const text of [await made.text(NO_SHOP), await made.text(NO_SHOP)]) {
+      const within = (seconds: number) =>
+        valueOf(text, `printraft_event_loop_delay_seconds_bucket{le="${seconds}"}`);
+      expect([within(0.2), within(0.5)]).toEqual([2, 3]);
+    }
   });
 
   it('tell the same memory as Details', async () => {

@@ -2,10 +2,9 @@
  * What this workstation measures of itself, in the form that Prometheus reads and as the Shop screen shows it. Times are
  * noted as they pass; all else is looked up when somebody asks. `docs/operations.md` says what each one means.
  */
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '../../shared/contract/health.ts';
 import type { Meters as ReplicaMeters } from '../replica/meters.ts';
-import { Delays } from './event-loop.ts';
 import { gaugesOfHealth } from './of-health.ts';
 import { gaugesOfProcess } from './of-process.ts';
 import { RecentTimes } from './recent-times.ts';
@@ -24,10 +23,9 @@ export class Meters implements ReplicaMeters {
   readonly #delays = new RecentTimes();
   readonly #write;
   readonly #fsync;
+  readonly #delay;
   readonly #led;
   readonly #gauges: readonly ((health: Health) => void)[];
-  /** Of its own, since each look begins anew; made when somebody reads metrics. */
-  #scraped: Delays | null = null;
 
   constructor() {
     const registers = [this.#registry];
@@ -43,12 +41,18 @@ export class Meters implements ReplicaMeters {
       buckets: BUCKETS,
       registers,
     });
+    this.#delay = new Histogram({
+      name: 'printraft_event_loop_delay_seconds',
+      help: 'For how long the program was kept from what was due, each time that its clock called while it takes part in its shop.',
+      buckets: BUCKETS,
+      registers,
+    });
     this.#led = new Counter({
       name: 'printraft_leader_changes_total',
       help: 'How often another workstation came to lead, or the same one was elected anew.',
       registers,
     });
-    this.#gauges = [gaugesOfHealth(this.#registry), gaugesOfProcess(this.#registry), this.#gaugesOfLoop()];
+    this.#gauges = [gaugesOfHealth(this.#registry), gaugesOfProcess(this.#registry)];
   }
 
   answered(ms: number): void {
@@ -65,9 +69,10 @@ export class Meters implements ReplicaMeters {
     this.#led.inc();
   }
 
+  /** Told by the core's clock (`replica/ticks.ts`): one for this alone would cost a sixth of what a workstation takes at rest. */
   late(ms: number): void {
     this.#delays.add(ms);
-    this.#scraped?.add(ms);
+    this.#delay.observe(ms / MS);
   }
 
   lately(): Quickness {
@@ -82,21 +87,5 @@ export class Meters implements ReplicaMeters {
   text(health: Health): Promise<string> {
     for (const take of this.#gauges) take(health);
     return this.#registry.metrics();
-  }
-
-  #gaugesOfLoop(): () => void {
-    const delay = new Gauge({
-      name: 'printraft_event_loop_delay_seconds',
-      help: 'For how long the program was kept from what was due while it takes part in its shop, since these were last read.',
-      labelNames: ['quantile'] as const,
-      registers: [this.#registry],
-    });
-    return () => {
-      this.#scraped ??= new Delays();
-      const { medianMs, p99Ms, worstMs } = this.#scraped.take();
-      delay.set({ quantile: '0.5' }, medianMs / MS);
-      delay.set({ quantile: '0.99' }, p99Ms / MS);
-      delay.set({ quantile: '1' }, worstMs / MS);
-    };
   }
 }

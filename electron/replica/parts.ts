@@ -107,6 +107,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
   const exchange = new StatusExchange({
     links,
     clock,
+    commit,
     own: () => {
       const { lastIndex: last, damaged } = driver.view();
       return { applied: state.machine.index, last, damaged, forked: comparison.forked };

@@ -35,6 +35,7 @@ function acquainted() {
     },
     clock: { wall: () => time.wall, monotonic: () => 0 },
     own: () => own,
+    commit: () => own.applied,
   });
   const toldInBeat = () => {
     exchange.beat();
@@ -44,6 +45,25 @@ function acquainted() {
   toldInBeat();
   return { exchange, own, time, backlogs, sent, lastTo, toldInBeat };
 }
+
+describe('how far a peer is behind', () => {
+  it('is not what was committed since it told', () => {
+    const { exchange, own } = acquainted();
+    for (let beat = 0; beat < 10; beat++) {
+      exchange.heard('b', { ...THEIRS, applied: own.applied - 1 });
+      own.applied += 500;
+      exchange.beat();
+      expect(exchange.peers.get('b')?.lag).toBe(1);
+    }
+  });
+
+  it('grows where it has stopped telling', () => {
+    const { exchange, own } = acquainted();
+    own.applied = THEIRS.applied + 40;
+    for (let beat = 0; beat < 4; beat++) exchange.beat();
+    expect(exchange.peers.get('b')?.lag).toBe(40);
+  });
+});
 
 describe('how a replica is', () => {
   it('is told to everybody once it changes, and then no more', () => {

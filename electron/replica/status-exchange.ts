@@ -1,6 +1,6 @@
 /** Tells the peers how this replica is (`news.ts` says when), and keeps what they tell of themselves. */
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import type { NodeId } from '../raft/types.ts';
+import type { Index, NodeId } from '../raft/types.ts';
 import { ClockWatch } from './clock-watch.ts';
 import { News } from './news.ts';
 import type { Clock } from './stamps.ts';
@@ -9,6 +9,8 @@ import type { Of } from './wire.ts';
 
 /** Where more waits to be sent, a link counts as congested; a little does in nearly every turn of the event loop. */
 const CONGESTED_BYTES = 64 * 1024;
+/** A peer tells with each beat what it has applied: after so many it is overdue with what is committed here. */
+const OVERDUE_BEATS = 3;
 
 export type StatusExchangeOptions = Readonly<{
   links: Readonly<{
@@ -19,6 +21,8 @@ export type StatusExchangeOptions = Readonly<{
   clock: Pick<Clock, 'wall' | 'monotonic'>;
   /** How this replica is now. */
   own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked'>;
+  /** Its commit index. */
+  commit: () => Index;
 }>;
 
 export class StatusExchange {
@@ -29,6 +33,8 @@ export class StatusExchange {
   readonly #knownRules = new Map<NodeId, number>();
   /** Who is told with the next beat, whether anything is new or not. */
   readonly #owed = new Set<NodeId>();
+  /** The commit index at the last beats, the oldest first. */
+  readonly #commits: Index[] = [];
 
   constructor(options: StatusExchangeOptions) {
     this.#options = options;
@@ -58,6 +64,7 @@ export class StatusExchange {
   /** Every `timing.status`: tells everybody what is new, or else those to whom it is owed. Whose clock it does not know is asked. */
   beat(): void {
     if (this.#clockWatch.wasSet()) this.#forgetClocks();
+    this.#countOverdue();
     const message = this.#message();
     const isDue = this.#news.isDue({ ...message, wall: null });
     const peers = isDue ? this.#options.links.connected() : this.#owed;
@@ -68,7 +75,8 @@ export class StatusExchange {
 
   heard(peer: NodeId, { applied, last, damaged, forked, rules, wall, asks }: Of<'status'>): void {
     const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
-    this.#peers.set(peer, { applied, last, damaged, forked, rules, clockAheadMs });
+    const lag = Math.max(0, this.#options.commit() - applied);
+    this.#peers.set(peer, { applied, last, lag, damaged, forked, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
     if (asks === true) this.#tell([peer], () => this.#message());
   }
@@ -97,6 +105,15 @@ export class StatusExchange {
   #message(): Of<'status'> {
     const { own, clock } = this.#options;
     return { type: 'status', ...own(), rules: RULES_VERSION, wall: clock.wall() };
+  }
+
+  /** Who has stopped applying has nothing new to tell. */
+  #countOverdue(): void {
+    if (this.#commits.push(this.#options.commit()) <= OVERDUE_BEATS) return;
+    const due = this.#commits.shift() ?? 0;
+    this.#peers.forEach((said, peer) => {
+      if (due - said.applied > said.lag) this.#peers.set(peer, { ...said, lag: due - said.applied });
+    });
   }
 
   #forgetClocks(): void {

@@ -6,6 +6,8 @@ import type { Founding } from './envelope.ts';
 export type PeerStatus = Readonly<{
   applied: Index;
   last: Index;
+  /** Entries that were committed here when it said so, or over a second ago, and that it has not applied. */
+  lag: number;
   damaged: boolean;
   /** It cannot follow the leader (`comparison.ts`), and so helps no change to be made. */
   forked: boolean;
