@@ -51,6 +51,7 @@ const roster = '^electron/membership/(roster/|asides\\.ts$)';
 const discovery = '^electron/discovery/';
 const files = '^electron/storage/files\\.ts$';
 const certificates = '^electron/x509\\.ts$';
+const cards = '^electron/network-cards\\.ts$';
 const metrics = '^electron/metrics/';
 const viewer = '^electron/viewer/';
 const address = '^electron/links/(address|types)\\.ts$';
@@ -104,7 +105,7 @@ module.exports = {
     packages('raft', raft, []),
     room('storage', storage, [raftTypes, contract]),
     room('links', links, [raftTypes, contract]),
-    room('discovery', discovery, []),
+    room('discovery', discovery, [cards]),
     packages('discovery', discovery, [
       'node_modules/(mdns-js|dns-js|zod)/',
       '^(node:)?(crypto|dgram|events|os)$',
@@ -114,7 +115,17 @@ module.exports = {
     room('metrics', metrics, [contract, '^electron/replica/meters\\.ts$']),
     packages('metrics', metrics, ['node_modules/prom-client/', '^(node:)?(perf_hooks|fs)$']),
     room('viewer', viewer, [contract, domain, words, transfer, api]),
-    room('http', '^electron/http/', [contract, domain, words, transfer, viewer, api, files, certificates]),
+    room('http', '^electron/http/', [
+      contract,
+      domain,
+      words,
+      transfer,
+      viewer,
+      api,
+      files,
+      certificates,
+      cards,
+    ]),
     room('desktop', '^electron/desktop/', [contract, domain, words, viewer, api, beside, fileTrouble]),
     room('cli', '^electron/cli/', [domain, contract, words, flags, address, beside, fileTrouble]),
     packages('cli', '^electron/cli/', [

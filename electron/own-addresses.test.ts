@@ -21,6 +21,14 @@ describe('where others can dial this computer', () => {
     expect(hosts).toEqual(['192.168.1.5', '10.0.0.7', '2001:db8::5']);
   });
 
+  it('begins with the LAN, however many bridges containers have made before it', () => {
+    const bridges = ['docker0', 'br-1f2e', 'virbr0', 'vEthernet (WSL)'].map(
+      (name, n) => [name, [info(`172.${17 + n}.0.1`)]] as const,
+    );
+    const own = ownAddresses({ host: '0.0.0.0', port: 1 }, { ...Object.fromEntries(bridges), ...INTERFACES });
+    expect(own.map(({ host }) => host).slice(0, 3)).toEqual(['192.168.1.5', '10.0.0.7', '172.17.0.1']);
+  });
+
   it('has no IPv6 where links listen on IPv4 alone', () => {
     expect(ownAddresses({ host: '0.0.0.0', port: 7101 }, INTERFACES)).toEqual([
       { host: '192.168.1.5', port: 7101 },

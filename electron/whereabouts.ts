@@ -14,6 +14,8 @@ import type { Replica } from './replica/replica.ts';
 
 /** How often a member looks whether the others still know where it is. */
 const ARRIVE_MS = 2_000;
+/** After so long one that could not be reached is tried again: somebody may have opened its firewall. */
+const DIAL_BACK_MS = 10_000;
 
 export type WhereaboutsOptions = Readonly<{
   founding: Founding;
@@ -23,7 +25,7 @@ export type WhereaboutsOptions = Readonly<{
   http: Address | null;
   /** The roster in force: the log's, or what this node was told when it joined. */
   roster: () => Roster;
-  replica: Pick<Replica, 'tell'>;
+  replica: Pick<Replica, 'tell' | 'peers'>;
   /** Through the log; rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
   /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
@@ -36,6 +38,8 @@ export class Whereabouts {
   readonly #book = new PeerBook();
   /** What members said about reaching this one, newest last. */
   readonly #reached = new Map<string, boolean>();
+  /** When each member was last tried in vain. */
+  readonly #unreached = new Map<string, number>();
   #bound: Address | null = null;
   #stopLooking: (() => void) | null = null;
   #arriving = false;
@@ -64,6 +68,7 @@ export class Whereabouts {
   /** Links listen there. */
   start(bound: Address): void {
     this.#bound = bound;
+    this.#book.own(this.own());
     const { discovery } = this.#options;
     if (discovery === null) return;
     this.#announce();
@@ -88,11 +93,8 @@ export class Whereabouts {
 
   /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
   connected(peer: string, address: Address): void {
-    const { roster, replica } = this.#options;
     this.#book.connected(peer, address);
-    if (isLoopback(address.host)) return;
-    const said = memberOf(roster(), peer)?.addresses ?? [];
-    void reaches([address, ...said]).then((reached) => replica.tell(peer, { type: 'dialBack', reached }));
+    if (!isLoopback(address.host)) void this.#dialBack(peer);
   }
 
   /** That peer tried to dial this one. */
@@ -115,6 +117,8 @@ export class Whereabouts {
     if (known === null) return;
     this.#lookedAt = performance.now();
     const addresses = this.own();
+    this.#book.own(addresses);
+    this.#dialBackAgain();
     const { boot } = identity;
     const isKnown =
       known.boot?.counter === boot.counter &&
@@ -129,6 +133,22 @@ export class Whereabouts {
       // No majority now: it is said again.
     } finally {
       this.#arriving = false;
+    }
+  }
+
+  async #dialBack(peer: string): Promise<void> {
+    this.#unreached.delete(peer);
+    const known = this.#book.peers([peer]).flatMap(({ addresses }) => addresses);
+    const reached = await reaches(known, this.#bound?.port ?? 0);
+    if (!reached) this.#unreached.set(peer, performance.now());
+    this.#options.replica.tell(peer, { type: 'dialBack', reached });
+  }
+
+  #dialBackAgain(): void {
+    for (const [peer, at] of this.#unreached) {
+      if (performance.now() - at < DIAL_BACK_MS) continue;
+      if (this.#options.replica.peers.has(peer)) void this.#dialBack(peer);
+      else this.#unreached.delete(peer);
     }
   }
 

@@ -1,5 +1,6 @@
 /** Which networks this machine is in, from what the operating system lists. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
+import { realFirst } from '../network-cards.ts';
 
 /** As many as get a socket: containers and virtual machines bring dozens. */
 export const MAX_LINKS = 16;
@@ -22,7 +23,7 @@ export type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[]
 
 /** The links, loopback last and only where it is wanted. More than `MAX_LINKS` may come back. */
 export function linksOf(interfaces: Interfaces, loopback: boolean): readonly Link[] {
-  const links = Object.entries(interfaces).flatMap(([name, infos = []]) => linkOf(name, infos) ?? []);
+  const links = realFirst(interfaces).flatMap(([name, infos = []]) => linkOf(name, infos) ?? []);
   const internal = links.filter((link) => link.internal);
   return [...links.filter((link) => !link.internal), ...(loopback ? internal : [])];
 }

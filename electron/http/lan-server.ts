@@ -57,8 +57,10 @@ export type Lan = Readonly<{
 }>;
 
 const HANDSHAKE_MS = 10_000;
-/** How often it is looked whether the machine has got other addresses. */
-const RENEW_MS = 60_000;
+/** How often it is looked whether the machine has got other addresses: a device that is added meanwhile is told the old one. */
+const RENEW_MS = 3_000;
+/** With so many of these looks, whether the certificate is about to end. */
+const LOOKS_TO_RENEW = 20;
 const HTTPS_PORT = 443;
 
 /** Starts serving. Rejects with ListenError, PortTakenError or what is wrong with the certificate. */
@@ -91,8 +93,11 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   const closeApp = closerOf(app, 'secureConnection');
   const cut = standBefore(app.server, options.limits ?? LIMITS);
 
+  let [looks, seen] = [0, JSON.stringify(known)];
   const renew = async (): Promise<void> => {
     const now = names();
+    if (JSON.stringify(now) === seen && ++looks % LOOKS_TO_RENEW !== 0) return;
+    seen = JSON.stringify(now);
     const next = await options.certificate(now);
     known = now;
     if (next.cert === certificate.cert) return;

@@ -22,6 +22,16 @@ describe('where a member is dialled', () => {
     expect(book.peers(['b'])).toEqual([{ id: 'b', addresses: [] }]);
   });
 
+  it('is not where this workstation listens, for as long as it does', () => {
+    const book = new PeerBook();
+    const said = [at('172.17.0.1'), at('172.17.0.1', 7101)];
+    book.replace('roster', [['b', said]]);
+    book.own([at('172.17.0.1')]);
+    expect(book.peers(['b'])[0]?.addresses).toEqual([at('172.17.0.1', 7101)]);
+    book.own([at('10.0.0.1')]);
+    expect(book.peers(['b'])[0]?.addresses).toEqual(said);
+  });
+
   it('has a bound, whatever is heard', () => {
     const book = new PeerBook();
     book.replace('seen', [['b', Array.from({ length: 100 }, (_, n) => at('10.0.0.9', n + 1))]]);

@@ -12,6 +12,8 @@ export type Source = 'connected' | 'seen' | 'roster';
 /** The freshest knowledge first. */
 const ORDER: readonly Source[] = ['connected', 'seen', 'roster'];
 
+const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
+
 export class PeerBook {
   readonly #sources: Record<Source, Map<NodeId, readonly Address[]>> = {
     connected: new Map(),
@@ -20,6 +22,15 @@ export class PeerBook {
   };
   /** What those come to, until one of them changes: links ask for everybody every second. */
   readonly #merged = new Map<NodeId, readonly Address[]>();
+  #own: ReadonlySet<string> = new Set();
+
+  /** This workstation listens there. A member may say the same of itself (Docker's bridge), and is not to be found there. */
+  own(addresses: readonly Address[]): void {
+    const own = new Set(addresses.map(keyOf));
+    if (own.size === this.#own.size && [...own].every((key) => this.#own.has(key))) return;
+    this.#own = own;
+    this.#merged.clear();
+  }
 
   /** What one source knows now, of everybody; what it knew before is forgotten. */
   replace(source: Source, known: Iterable<readonly [NodeId, readonly Address[]]>): void {
@@ -40,11 +51,8 @@ export class PeerBook {
 
   #merge(id: NodeId): readonly Address[] {
     const all = ORDER.flatMap((source) => this.#sources[source].get(id) ?? []);
-    const seen = new Set<string>();
-    const distinct = all.filter(({ host, port }) => {
-      const key = `${host} ${port}`;
-      return !seen.has(key) && seen.add(key);
-    });
+    const seen = new Set(this.#own);
+    const distinct = all.filter((address) => !seen.has(keyOf(address)) && seen.add(keyOf(address)));
     const tried = distinct.slice(0, MAX_TRIED);
     this.#merged.set(id, tried);
     return tried;

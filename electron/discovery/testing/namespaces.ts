@@ -138,6 +138,18 @@ export class Host {
     ip('-n', this.namespace, 'rule', 'add', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
   }
 
+  /** Takes `shut` back. */
+  reopen(port: number): void {
+    ip('-n', this.namespace, 'rule', 'del', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
+  }
+
+  /** Gets a bridge that leads nowhere, with the address that Docker gives it on every computer. */
+  installDocker(): void {
+    ip('-n', this.namespace, 'link', 'add', 'docker0', 'type', 'veth', 'peer', 'name', 'container');
+    ip('-n', this.namespace, 'addr', 'add', '172.17.0.1/16', 'dev', 'docker0');
+    for (const name of ['docker0', 'container']) ip('-n', this.namespace, 'link', 'set', name, 'up');
+  }
+
   /** Takes loopback down too. */
   isolate(): void {
     ip('-n', this.namespace, 'link', 'set', 'lo', 'down');
