@@ -6,8 +6,9 @@ export function numberText(value: number | null, decimal: Decimal, factor = 1): 
   return value === null ? '' : String(value / factor).replace('.', decimal);
 }
 
+/** Where one has a comma in it, each ends with a semicolon: by that `list` knows what divides them. */
 export function listText(values: readonly string[]): string {
-  return values.join(', ');
+  return values.some((value) => value.includes(',')) ? `${values.join('; ')};` : values.join(', ');
 }
 
 /** Numbers, with semicolons between those that have commas. */

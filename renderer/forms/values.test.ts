@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { MAX_MG } from '../../shared/domain/commands.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { issueWords } from './issue-words.ts';
-import { numbersText, numberText } from './texts.ts';
-import { amounts, blankAsNull, grams, MILLIMETRES, optionalId } from './values.ts';
+import { listText, numbersText, numberText } from './texts.ts';
+import { amounts, blankAsNull, grams, list, MILLIMETRES, optionalId } from './values.ts';
 
 const mg = z.int().min(0, 'must not be negative').max(MAX_MG, 'must be at most 100 kg');
 const amount = grams(mg, '.');
@@ -150,4 +150,10 @@ it('a field that may be unknown gives null where it is blank', () => {
   expect(known.parse(' ')).toBeNull();
   expect(known.parse(' ab ')).toBe('ab');
   expect(refusal(known, 'abc')).toBe('It must be at most 2 characters.');
+});
+
+it('a list is read as it was shown, with commas in its words too', () => {
+  const words = list(z.array(z.string()));
+  for (const tags of [[], ['dry', 'fast'], ['PLA, dry'], ['PLA, dry', 'fast']])
+    expect(words.parse(listText(tags))).toEqual(tags);
 });

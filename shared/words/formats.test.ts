@@ -71,6 +71,12 @@ describe('a moment', () => {
     expect(moment(yesterday, noon)).toMatch(/13/);
   });
 
+  it('has the year where it is far off, so that a mistyped one is seen', () => {
+    expect(moment(new Date(2062, 2, 15).getTime(), noon)).toMatch(/2062/);
+    expect(moment(new Date(2025, 2, 15).getTime(), noon)).toMatch(/2025/);
+    expect(moment(new Date(2025, 11, 30).getTime(), noon)).not.toMatch(/2025/);
+  });
+
   it('in full has the year', () => {
     expect(exactMoment(noon)).toMatch(/2026/);
   });

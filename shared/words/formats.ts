@@ -16,7 +16,7 @@ export type Formats = Readonly<{
   megabytes: (bytes: number) => string;
   /** A length of time in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
   span: (ms: number) => string;
-  /** The time of day for today, else with the date. Moments are in epoch milliseconds. */
+  /** The time of day for today, else with the date, and with the year where that is not plain. Moments are in epoch milliseconds. */
   moment: (at: number, now: number) => string;
   /** `16:27`. */
   timeOfDay: (at: number) => string;
@@ -31,6 +31,9 @@ export type Formats = Readonly<{
   /** `A, B or C`. */
   either: (names: readonly string[]) => string;
 }>;
+
+/** Within so long of now nobody doubts which year is meant. */
+const PLAIN_YEAR_MS = 180 * 24 * 3_600_000;
 
 /** @param inSentence makes a name fit to stand among others */
 export function createFormats(locale: string, t: TFunction, inSentence: (name: string) => string): Formats {
@@ -68,7 +71,7 @@ export function createFormats(locale: string, t: TFunction, inSentence: (name: s
     span: (ms) => span(ms, t),
     moment(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
-      return (sameDay ? time : date)().format(at);
+      return (sameDay ? time : Math.abs(at - now) < PLAIN_YEAR_MS ? date : full)().format(at);
     },
     timeOfDay: (at) => time().format(at),
     dateAndTime: (at) => full().format(at),
