@@ -152,6 +152,11 @@ describe('how the shop is', () => {
     expect(healthOf(knowledge(size, reached, more)).mode).toBe(mode);
   });
 
+  it('has nobody to spare while it only reads, whoever can be reached', () => {
+    for (const why of [{ forked: true }, { split: true }, { leader: false, leaderlessMs: 2_001 }])
+      expect(healthOf(knowledge(3, 2, why)).mayFail).toBe(0);
+  });
+
   it('is contradicted where nobody can tell whose records are right', () => {
     expect(healthOf(knowledge(3, 2, { split: true })).contradicted).toBe(true);
     expect(healthOf(knowledge(3, 0)).contradicted).toBe(false);
