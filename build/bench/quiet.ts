@@ -1,8 +1,8 @@
 import { cpus } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 
-/** A workstation takes a snapshot once it has had nothing to do for a second. */
-const AFTERMATH_MS = 1_200;
+/** Within a second of the last change a workstation writes that it counts, and a second after that it takes a snapshot. */
+const AFTERMATH_MS = 2_200;
 const LOOK_MS = 200;
 /** A machine that has other things to do is not waited for longer. */
 const MAX_LOOKS = 25;
