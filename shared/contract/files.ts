@@ -41,6 +41,14 @@ export type FileRow = FilePlace & Readonly<{ id: string }>;
 /** Rows and errors that are told one by one; the rest is counted. */
 export const TOLD = 500;
 
+/** What of an export of everything does not come now; absent where that is nothing. */
+export type Remainder = Readonly<{
+  /** Records that do not fit this time, and come with the same file again. */
+  left?: number;
+  /** Records that the rules refuse. Each is among the warnings. */
+  leftOut?: number;
+}>;
+
 /** What bringing a file in comes to. Nothing is done yet: that is what `commands`, sent as one batch, do. */
 export type Planned = Readonly<{
   /** What it was taken for; null where it is nothing that is known. */
@@ -57,11 +65,8 @@ export type Planned = Readonly<{
   ignored: readonly string[];
   /** All of them in their order; none where anything is wrong. */
   commands: readonly SingleInput[];
-  /** Of an export of everything: records that do not fit this time, and come with the same file again. */
-  left?: number;
-  /** Of the same: records that the rules refuse. Each is among the warnings. */
-  leftOut?: number;
-}>;
+}> &
+  Remainder;
 
 /** What can be kept as a file. */
 export const EXPORTS = [...SHEET_NAMES, 'everything'] as const;

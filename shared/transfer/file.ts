@@ -5,7 +5,14 @@
  */
 import { isExport, withoutHistory } from '../contract/everything.ts';
 import { type FileFlaws, type Said, said } from '../contract/file-flaws.ts';
-import { type FileKind, type FileNote, type FileRow, isSheet, type SheetName } from '../contract/files.ts';
+import {
+  type FileKind,
+  type FileNote,
+  type FileRow,
+  isSheet,
+  type Remainder,
+  type SheetName,
+} from '../contract/files.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { madeBy, MAX_BATCH, MAX_MADE, type SingleCommand } from '../domain/commands.ts';
@@ -38,11 +45,8 @@ export type FilePlan = Readonly<{
   ignored: readonly string[];
   /** None where anything is wrong. */
   commands: readonly SingleCommand[];
-  /** Of an export of everything: records that do not fit this time, and come with the same file again. */
-  left?: number;
-  /** Of the same: records that the rules refuse. Each is among the warnings. */
-  leftOut?: number;
-}>;
+}> &
+  Remainder;
 
 /** A plan of which nothing came but what is wrong. */
 export const noPlan = (errors: readonly FileNote[]): FilePlan => ({

@@ -1,5 +1,6 @@
 /** What bringing in another program's JSON comes to: as `plan.ts` says it of CSV, but by path instead of by line. */
 import type { Said } from '../contract/file-flaws.ts';
+import type { Remainder } from '../contract/files.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -19,11 +20,8 @@ export type SourcePlan = Readonly<{
   warnings: readonly PathNote[];
   /** It is more than may be done at once: after so many records it was given up, and nothing else is told. */
   overflow: number | null;
-  /** Records that do not fit this time, and come with the same file again. */
-  left?: number;
-  /** Of the same: records that the rules refuse. Each is among the warnings. */
-  leftOut?: number;
-}>;
+}> &
+  Remainder;
 
 /** More than an id may have: a longer name is cut, since it stands in everything that is told of its record. */
 const MAX_NAME = 80;
