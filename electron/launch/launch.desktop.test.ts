@@ -71,7 +71,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     const { data, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
     await npm.said(/PrintRaft is open in its window/);
-    const [, launcher = 0, ...others] = npm.family().toSorted((a, b) => a - b);
+    const [, launcher = 0, ...others] = npm.family();
     process.kill(launcher, 'SIGKILL');
     await untilGone(others);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);

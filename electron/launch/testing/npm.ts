@@ -65,7 +65,10 @@ export class Npm extends RunningProcess {
     return [...this.stderr.matchAll(/DevTools listening on (ws:\S+)/g)].at(-1)?.[1] ?? '';
   }
 
-  /** All processes that it has started, and these, and so on, and itself. */
+  /**
+   * Itself, all processes that it has started, and these, and so on: every parent before its children. Their
+   * numbers tell nothing of who came first, for the system begins again with low ones when it has run out.
+   */
   family(): readonly number[] {
     const parents = new Map(
       readdirSync('/proc')
