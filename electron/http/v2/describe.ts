@@ -52,7 +52,8 @@ const TRANSFER = [
     method: 'POST',
     path: IMPORT_PATH,
     summary: [
-      'Brings in a file as the body, all of it or nothing: a table as CSV, an export of everything, or the JSON of Spoolman or of the original system.',
+      'Brings in a file as the body, all of it or nothing: a table as CSV, or the JSON of Spoolman or of the original system.',
+      'An export of everything comes in parts where it is large: while the answer has `left`, send it again under a new key. What the rules refuse is counted in `leftOut` and told among the warnings.',
       'What the file holds is recognised where `what` is `auto`.',
       'With `dryRun=true` it says what would be made, changed and wrong, and needs no key.',
     ].join(' '),
