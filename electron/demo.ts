@@ -5,13 +5,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { formatAddress } from '../shared/contract/address.ts';
 import { messageOf } from '../shared/contract/message-of.ts';
 import { sampleShop } from '../shared/domain/sample.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { fillShop } from './demo-fill.ts';
 import { DEMO_HELP, type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
-import { formatAddress } from './links/address.ts';
 import { NODE_FLAGS } from './node-flags.ts';
 import { isFree } from './places.ts';
 

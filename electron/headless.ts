@@ -1,9 +1,9 @@
 /** `npm run node`: one workstation without a window. */
+import { formatAddress } from '../shared/contract/address.ts';
 import { hasStarted } from './engine.ts';
 import { directoryOf, intentOf } from './asked.ts';
 import { HELP, parseOptions } from './headless-options.ts';
 import { askedLan } from './lan-address.ts';
-import { formatAddress } from './links/address.ts';
 import { die, runProcess } from './process.ts';
 
 async function main(): Promise<void> {

@@ -35,6 +35,7 @@ function knowledge(
       leaving: null,
     })),
     membership: { requests: [], invitations: [], reasons: [] },
+    addresses: [],
     learned: new Map(),
     digest: 'd',
     findings: [],

@@ -24,6 +24,8 @@ export type Knowledge = Readonly<{
   membership: Membership;
   /** What peers told when their link opened; newer than the log. */
   learned: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
+  /** Where this one listens; newer than the log, which takes no news without a majority. */
+  addresses: KnownMember['addresses'];
   /** Of all records, as of a moment ago. */
   digest: string;
   findings: readonly Finding[];
@@ -108,7 +110,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   ];
 }
 
-function memberOf({ self, status, learned }: Knowledge, member: KnownMember): Member {
+function memberOf({ self, status, learned, addresses: here }: Knowledge, member: KnownMember): Member {
   const { id, name, http, addresses, pinned, leaving } = member;
   const own = id === self;
   const peer = status.peers.get(id);
@@ -123,7 +125,7 @@ function memberOf({ self, status, learned }: Knowledge, member: KnownMember): Me
     leader: status.core.leader === id,
     reachable,
     http: told?.http ?? http,
-    link: addresses[0] ?? null,
+    link: (own ? here[0] : undefined) ?? addresses[0] ?? null,
     pinned,
     leaving: leaving !== null,
     lag: reachable ? lag : null,

@@ -1,6 +1,7 @@
 /** The app's entry: Electron's main process, in which the workstation runs. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { formatAddress } from '../shared/contract/address.ts';
 import { directoryOf, intentOf } from './asked.ts';
 import { keepCrash } from './crash.ts';
 import { parseDesktopArguments } from './desktop-options.ts';
@@ -9,7 +10,6 @@ import { createLogFile } from './desktop/logs/log-file.ts';
 import type { Intent } from './intent.ts';
 import { obeyStarter, tellStarter } from './launch/obey.ts';
 import { askedLan } from './lan-address.ts';
-import { formatAddress } from './links/address.ts';
 import { consoleDirectory, die, say } from './process.ts';
 import { runNode } from './run-node.ts';
 

@@ -19,6 +19,7 @@ function aMember(requests: readonly string[] = [], other: 'on' | 'off' | 'leavin
     self: 'a',
     roster: () => ({ ...EMPTY_ROSTER, members }),
     isConnected: () => other !== 'off',
+    find: (_id, { host }) => Promise.resolve(host === '10.0.0.2'),
     submit: (command) => {
       submitted.push(RosterCommand.parse(command));
       return Promise.resolve(
@@ -42,6 +43,18 @@ describe('a member', () => {
     expect(await manage({ action: 'approve', id: 'n-1' })).toMatchObject({ ok: true });
     expect(await manage({ action: 'decline', id: 'n-2' })).toMatchObject({ ok: false, code: 'noRequest' });
     expect(decided).toEqual(['n-1 true', 'n-2 false']);
+  });
+
+  it('looks for another one at an address, and puts nothing on record', async () => {
+    const { manage, submitted } = aMember([], 'off');
+    const find = (id: string, host: string) => manage({ action: 'find', id, address: { host, port: 7100 } });
+    expect(await find('b', '10.0.0.2')).toMatchObject({ ok: true });
+    expect(await find('b', 'fd00::3')).toMatchObject({
+      code: 'notThere',
+      sentence: expect.stringContaining('b does not answer at [fd00::3]:7100.') as string,
+    });
+    expect(await find('c', '10.0.0.2')).toMatchObject({ code: 'notAMember' });
+    expect(submitted).toEqual([]);
   });
 
   it('shows an invitation once, and has the shop remember only what it is checked with', async () => {

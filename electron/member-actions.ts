@@ -1,4 +1,5 @@
-/** What somebody at a member's screen may ask for: letting in, inviting, naming, removing, leaving. */
+/** What somebody at a member's screen may ask for: letting in, inviting, naming, finding, removing, leaving. */
+import { formatAddress } from '../shared/contract/address.ts';
 import {
   type Action,
   DONE,
@@ -7,6 +8,7 @@ import {
   refusedBy,
 } from '../shared/contract/membership.ts';
 import { memberSaid, saidOf } from '../shared/contract/membership-words.ts';
+import type { Address } from './links/types.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
 import { memberOf } from './membership/roster/roster.ts';
 
@@ -19,6 +21,8 @@ export type MemberActionPorts = Readonly<{
   self: string;
   roster: () => Roster;
   isConnected: (id: string) => boolean;
+  /** Resolves with whether that member answers there. */
+  find: (id: string, address: Address) => Promise<boolean>;
   /** Through the log. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand) => Promise<RosterAnswer>;
   /** False: there is no such request any more. */
@@ -43,6 +47,8 @@ export async function manageMember(ports: MemberActionPorts, action: Action): Pr
       return told(await ports.submit({ type: 'roster.rename', id: action.id, name: action.name }));
     case 'pin':
       return told(await ports.submit({ type: 'roster.pin', id: action.id, pinned: action.pinned }));
+    case 'find':
+      return find(ports, action);
     case 'remove':
       return remove(ports, action.id);
     case 'replace':
@@ -67,6 +73,16 @@ async function invite({ draw, submit }: MemberActionPorts, action: Of<'invite'>)
   const { id } = shown;
   const answer = await submit({ type: 'roster.invite', id, label, kind, verifier, uses, forMs });
   return answer.ok ? { ok: true, invitation: shown } : told(answer);
+}
+
+async function find(ports: MemberActionPorts, { id, address }: Of<'find'>): Promise<Managed> {
+  const member = memberOf(ports.roster(), id);
+  if (member === null) return refusedBy('notAMember', memberSaid('notAMember', { id }));
+  if (id === ports.self || (await ports.find(id, address))) return DONE;
+  return refusedBy(
+    'notThere',
+    memberSaid('notThere', { name: member.name, address: formatAddress(address) }),
+  );
 }
 
 async function remove({ self, roster, submit }: MemberActionPorts, id: string): Promise<Managed> {

@@ -65,6 +65,9 @@ describe('printraft', () => {
     );
     expect((await run(member, 'members', 'pin', 'laser-pc')).out).toBe('Laser-PC counts as always on.\n');
     expect(await json(member, 'members')).toMatchObject([{}, { name: 'Laser-PC', pinned: true }]);
+    expect((await run(member, 'members', 'find', 'laser-pc', 'localhost')).out).toBe(
+      'Laser-PC can be reached.\n',
+    );
     expect((await run(member, 'members', 'leave', 'Laser-PC')).err).toMatch(/is not this workstation/);
     expect((await run(member, 'members', 'remove', 'Laser-PC')).code).toBe(0);
     expect(await json(member, 'invitations')).toEqual([]);

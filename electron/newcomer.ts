@@ -3,6 +3,7 @@
  * again and again, in rounds over everybody who may let it in, until it is in or somebody says for good that it never
  * will be. It founds nothing, and joins nobody but who was meant.
  */
+import { formatAddress } from '../shared/contract/address.ts';
 import type { Joining } from '../shared/contract/membership.ts';
 import {
   type MembershipSaid,
@@ -11,7 +12,6 @@ import {
 } from '../shared/contract/membership-words.ts';
 import { causeSaid } from '../shared/contract/troubles.ts';
 import type { Sighting } from './discovery/types.ts';
-import { formatAddress } from './links/address.ts';
 import { JoinDialError } from './links/joins.ts';
 import type { Address } from './links/types.ts';
 import type { Attempt, AttemptEvents, Way } from './lobby.ts';

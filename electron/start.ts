@@ -3,6 +3,7 @@
  * its window shows how to get into one. Where there can be no window, the same workstation runs in this process, with
  * its console in a browser.
  */
+import { formatAddress } from '../shared/contract/address.ts';
 import { hasStarted } from './engine.ts';
 import { fileURLToPath } from 'node:url';
 import { directoryOf, intentOf } from './asked.ts';
@@ -13,7 +14,6 @@ import { launch } from './launch/launch.ts';
 import { ToApp } from './launch/messages.ts';
 import { windowless } from './launch/sentences.ts';
 import { catchStopSignals } from './launch/stop-signals.ts';
-import { formatAddress } from './links/address.ts';
 import { die, runProcess, say } from './process.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);

@@ -47,7 +47,7 @@ export type StewardshipOptions = WhereaboutsOptions &
       | 'submit'
       | 'age'
     >;
-    links: Pick<Links<WireMessage>, 'connected' | 'disconnect'>;
+    links: Pick<Links<WireMessage>, 'disconnect'>;
     /** Health changed. */
     changed: () => void;
     log: (sentence: string) => void;
@@ -101,6 +101,11 @@ export class Stewardship {
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
     return this.#whereabouts.peers();
+  }
+
+  /** Where this workstation listens, likeliest first; the log may not know yet. */
+  get addresses(): readonly Address[] {
+    return this.#whereabouts.lately;
   }
 
   /** Links listen there. */
@@ -157,6 +162,7 @@ export class Stewardship {
         self: this.#node,
         roster,
         isConnected: (id) => links.connected().has(id),
+        find: (id, address) => this.#whereabouts.find(id, address),
         submit: (command) => submit(command, operator),
         decide: (id, approved) =>
           approved ? requests.approve(id, this.#node, operator) : requests.decline(id),

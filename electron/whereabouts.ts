@@ -1,7 +1,9 @@
-/** Where the members are on the LAN, and where this one is: told by mDNS, by the log, and by dialling back. */
+/** Where the members are on the LAN, and where this one is: told by mDNS, by the log, by people, and by dialling back. */
+import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import type { Finding } from '../shared/contract/health.ts';
 import type { Discovery } from './discovery/types.ts';
+import type { TlsLinks } from './links/tls.ts';
 import type { Address, Peer } from './links/types.ts';
 import { reaches } from './membership/dial-back.ts';
 import type { NodeIdentity } from './membership/identity/key-store.ts';
@@ -11,11 +13,14 @@ import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/ty
 import { isLoopback, ownAddresses } from './own-addresses.ts';
 import type { Founding } from './replica/envelope.ts';
 import type { Replica } from './replica/replica.ts';
+import type { WireMessage } from './replica/wire.ts';
 
 /** How often a member looks whether the others still know where it is. */
 const ARRIVE_MS = 2_000;
 /** After so long one that could not be reached is tried again: somebody may have opened its firewall. */
 const DIAL_BACK_MS = 10_000;
+/** For an attempt that is under way, the pause after it, and one more (`links/options.ts`). */
+const FIND_MS = 5_000;
 
 export type WhereaboutsOptions = Readonly<{
   founding: Founding;
@@ -26,6 +31,7 @@ export type WhereaboutsOptions = Readonly<{
   /** The roster in force: the log's, or what this node was told when it joined. */
   roster: () => Roster;
   replica: Pick<Replica, 'tell' | 'peers'>;
+  links: Pick<TlsLinks<WireMessage>, 'connected' | 'prefer'>;
   /** Through the log; rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
   /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
@@ -40,7 +46,10 @@ export class Whereabouts {
   readonly #reached = new Map<string, boolean>();
   /** When each member was last tried in vain. */
   readonly #unreached = new Map<string, number>();
+  /** Has an event of a peer's id when a link with it opens. */
+  readonly #linked = new EventTarget();
   #bound: Address | null = null;
+  #lately: readonly Address[] = [];
   #stopLooking: (() => void) | null = null;
   #arriving = false;
   #lookedAt = -Infinity;
@@ -65,10 +74,15 @@ export class Whereabouts {
     return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
   }
 
+  /** The same as of a moment ago, without asking the system. */
+  get lately(): readonly Address[] {
+    return this.#lately;
+  }
+
   /** Links listen there. */
   start(bound: Address): void {
     this.#bound = bound;
-    this.#book.own(this.own());
+    this.#noteOwn();
     const { discovery } = this.#options;
     if (discovery === null) return;
     this.#announce();
@@ -93,8 +107,24 @@ export class Whereabouts {
 
   /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
   connected(peer: string, address: Address): void {
-    this.#book.connected(peer, address);
+    this.#book.note('connected', peer, address);
+    this.#linked.dispatchEvent(new Event(peer));
     if (!isLoopback(address.host)) void this.#dialBack(peer);
+  }
+
+  /**
+   * Looks for a member where somebody says that it is, and goes on trying there, too. Needs no majority: it is how one
+   * comes about again where all have moved and no multicast passes.
+   * @returns whether there is a link with it within a few seconds
+   */
+  async find(peer: string, address: Address): Promise<boolean> {
+    const { links } = this.#options;
+    if (links.connected().has(peer)) return true;
+    this.#book.note('typed', peer, address);
+    links.prefer(peer, address);
+    // It rejects for nothing but the time being up.
+    await once(this.#linked, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
+    return links.connected().has(peer);
   }
 
   /** That peer tried to dial this one. */
@@ -116,8 +146,7 @@ export class Whereabouts {
     const known = memberOf(roster(), this.#node);
     if (known === null) return;
     this.#lookedAt = performance.now();
-    const addresses = this.own();
-    this.#book.own(addresses);
+    const addresses = this.#noteOwn();
     this.#dialBackAgain();
     const { boot } = identity;
     const isKnown =
@@ -134,6 +163,12 @@ export class Whereabouts {
     } finally {
       this.#arriving = false;
     }
+  }
+
+  #noteOwn(): readonly Address[] {
+    this.#lately = this.own();
+    this.#book.own(this.#lately);
+    return this.#lately;
   }
 
   async #dialBack(peer: string): Promise<void> {

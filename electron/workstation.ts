@@ -213,6 +213,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       members: roster.members,
       membership: stewardship.membership(),
       learned,
+      addresses: stewardship.addresses,
       findings: [...options.findings(), ...stewardship.findings()],
       quickness: options.meters.lately(),
       residentBytes: residentBytes(),

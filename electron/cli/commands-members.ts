@@ -1,5 +1,7 @@
 /** The commands for who belongs to the shop. */
 import type { Action } from '../../shared/contract/membership.ts';
+import { parseAddress } from '../flags.ts';
+import type { Address } from '../links/types.ts';
 import type { Command, Told } from './commands.ts';
 import { Failure } from './failure.ts';
 import { inShop, invitationCalled, memberCalled, requestOf } from './members.ts';
@@ -8,6 +10,7 @@ import type { Shop } from './shop.ts';
 import { tellInvitation, tellInvitations, tellMembers, tellReasons, tellRequests } from './tell-members.ts';
 import { visible } from './text.ts';
 
+const PORT = 7100;
 const plain = { positionals: [], flags: {}, writes: false } as const;
 export const optionalText = (value: string, about: string) =>
   ({ value, about, required: false, kind: 'text' }) as const;
@@ -24,6 +27,10 @@ export function numberOf(flag: string, text: string, to: number): number {
   if (text.trim() !== '' && Number.isFinite(number) && number > 0 && number <= to) return number;
   throw new Failure('usage', `--${flag} must be a number above 0 and up to ${to}, not "${text}".`);
 }
+
+/** Where a workstation listens, from `HOST[:PORT]`. Throws as `parseAddress`. */
+export const addressOf = (where: string): Address =>
+  parseAddress('WHERE', /:\d+$/.test(where) ? where : `${where}:${PORT}`);
 
 function usesOf(text: string): number | null {
   if (text.toLowerCase() === 'any') return null;
@@ -82,6 +89,18 @@ const MEMBERS: readonly Command[] = [
     (id) => ({ action: 'pin', id, pinned: false }),
     (name) => `${name} counts as always on no more.`,
   ),
+  {
+    ...plain,
+    words: ['members', 'find'],
+    summary:
+      'Say where a workstation is that cannot be reached: HOST[:PORT], as printraft members shows it there.',
+    positionals: ['NAME', 'WHERE'],
+    run: async (shop, input) => {
+      const address = addressOf(input.text('WHERE'));
+      const { id, name } = memberCalled(await inShop(shop), input.text('NAME'));
+      return did(shop, { action: 'find', id, address }, `${name} can be reached.`);
+    },
+  },
   onMember(
     'remove',
     'Put a workstation out of the shop, at once; open invitations are withdrawn.',

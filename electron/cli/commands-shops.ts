@@ -1,9 +1,8 @@
 /** The commands of a workstation that belongs to no shop. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Action, Lobby } from '../../shared/contract/membership.ts';
-import { parseAddress } from '../flags.ts';
 import type { Command, Input, Told } from './commands.ts';
-import { did, optionalText } from './commands-members.ts';
+import { addressOf, did, optionalText } from './commands-members.ts';
 import { Failure } from './failure.ts';
 import { inLobby } from './members.ts';
 import type { Shop } from './shop.ts';
@@ -12,7 +11,6 @@ import { visible } from './text.ts';
 
 const plain = { positionals: [], flags: {}, writes: false } as const;
 const NAME = { name: optionalText('NAME', 'what this workstation is called (default: as it is now)') };
-const PORT = 7100;
 const LOOK_MS = 200;
 /** What is not over by then goes on without this command. */
 const PATIENCE_MS = 60_000;
@@ -61,8 +59,7 @@ export const SHOP_COMMANDS: readonly Command[] = [
         throw new Failure('refused', `Several shops are called "${where}": name the address of one.`);
       if (one !== undefined)
         return attempt(shop, input, (name) => ({ action: 'join', name, clusterId: one.clusterId }));
-      const hasPort = /:\d+$/.test(where);
-      const address = parseAddress('WHERE', hasPort ? where : `${where}:${PORT}`);
+      const address = addressOf(where);
       return attempt(shop, input, (name) => ({ action: 'joinAt', name, address }));
     },
   },

@@ -1,8 +1,8 @@
 /** One HTTP call and its answer, with the one difference that matters to a write: was it sent or not? */
 import { request } from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
+import { formatAddress } from '../../shared/contract/address.ts';
 import { messageOf } from '../../shared/contract/message-of.ts';
-import { formatAddress } from '../links/address.ts';
 import type { Address } from '../links/types.ts';
 
 export type Call = Readonly<{

@@ -1,8 +1,8 @@
 /** The command line, from arguments to exit code. Effects come in: streams, signal, environment. */
 import { randomUUID } from 'node:crypto';
+import { formatAddress } from '../../shared/contract/address.ts';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { UsageError } from '../flags.ts';
-import { formatAddress } from '../links/address.ts';
 import type { Address } from '../links/types.ts';
 import type { Told } from './commands.ts';
 import { exchangeWith } from './exchange.ts';

@@ -1,7 +1,7 @@
 /** Who belongs to the shop, as text for people. Pure. */
 import { renderUnicodeCompact } from 'uqr';
+import { formatAddress } from '../../shared/contract/address.ts';
 import type { Lobby, NewInvitation } from '../../shared/contract/membership.ts';
-import { formatAddress } from '../links/address.ts';
 import type { InShop } from './members.ts';
 import { table } from './table.ts';
 import { visible } from './text.ts';

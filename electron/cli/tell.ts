@@ -1,4 +1,5 @@
 /** What the shop answered, as text for people. Pure. */
+import { formatAddress } from '../../shared/contract/address.ts';
 import type {
   FilamentRow,
   JobRow,
@@ -55,18 +56,16 @@ export function tellJobs(jobs: readonly JobRow[]): string {
   );
 }
 
-const placeOf = ({ host, port }: Readonly<{ host: string; port: number }>) => `${host}:${port}`;
-
 export function tellLeader(leader: Leader): string {
-  return `The leader is ${visible(leader.node_id)} on ${visible(placeOf(leader))}.\n`;
+  return `The leader is ${visible(leader.node_id)} on ${visible(formatAddress(leader))}.\n`;
 }
 
 export function tellPeers(peers: readonly Peer[], leader: Leader | null = null): string {
   if (peers.length === 0) return 'No workstations found: this one belongs to no shop yet.\n';
-  const isLeader = (peer: Peer) => leader !== null && placeOf(leader) === placeOf(peer);
+  const isLeader = (peer: Peer) => leader !== null && formatAddress(leader) === formatAddress(peer);
   return table(
     [
-      { title: 'WORKSTATION', cell: placeOf },
+      { title: 'WORKSTATION', cell: formatAddress },
       { title: 'STATUS', cell: (peer) => peer.status + (isLeader(peer) ? ', leader' : '') },
     ],
     peers,

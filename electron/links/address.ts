@@ -1,4 +1,5 @@
 /** Where links may listen and dial. */
+import { formatAddress } from '../../shared/contract/address.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
 import type { Address } from './types.ts';
 
@@ -10,11 +11,6 @@ export class LinkAddressError extends Error {
 /** The address is fine, and yet listening there failed; the message is one sentence for the user. */
 export class LinkListenError extends Troubled {
   override readonly name = 'LinkListenError';
-}
-
-/** As written in a URL: brackets around IPv6. */
-export function formatAddress({ host, port }: Address): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /** Throws LinkAddressError unless there is a host and a port; port 0 (any free one) is for listening only. */

@@ -3,8 +3,9 @@
  * member. Of two members the one that dialled says hello first; the other answers with its own or with a refusal. Then come messages.
  */
 import type { TLSSocket } from 'node:tls';
+import { formatAddress } from '../../shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
-import { formatAddress, plainHost } from './address.ts';
+import { plainHost } from './address.ts';
 import {
   Connection,
   type ConnectionFault,

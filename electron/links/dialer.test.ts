@@ -19,7 +19,7 @@ function dialing(addresses: () => readonly Address[], answer: number | null = nu
     connected: () => false,
     dial: (id, address) => {
       dialled.push({ port: address.port, at: Date.now() });
-      if (address.port === answer) dialer.reached(id, address);
+      if (address.port === answer) dialer.prefer(id, address);
       queueMicrotask(() => dialer.ended(id));
     },
     minMs: 50,

@@ -20,8 +20,8 @@ export class Dialer {
   readonly #rounds = new Map<NodeId, number>();
   /** Which of its addresses is next. */
   readonly #turns = new Map<NodeId, number>();
-  /** Where it answered last. */
-  readonly #reached = new Map<NodeId, Address>();
+  /** Where to begin. */
+  readonly #preferred = new Map<NodeId, Address>();
   readonly #timers = new Map<NodeId, NodeJS.Timeout>();
   readonly #dialling = new Set<NodeId>();
   #running = false;
@@ -65,9 +65,9 @@ export class Dialer {
     );
   }
 
-  /** The peer answered there: it is where the next attempt begins. */
-  reached(id: NodeId, address: Address): void {
-    this.#reached.set(id, address);
+  /** The next attempt begins there: the peer answered there, or is said to be there. */
+  prefer(id: NodeId, address: Address): void {
+    this.#preferred.set(id, address);
     this.#turns.set(id, 0);
   }
 
@@ -93,12 +93,11 @@ export class Dialer {
     return this.#options.peers().find((candidate) => candidate.id === id);
   }
 
-  /** The one that worked last comes first. */
   #inTurn(id: NodeId): readonly Address[] {
     const addresses = this.#find(id)?.addresses ?? [];
-    const last = this.#reached.get(id);
-    const isLast = ({ host, port }: Address) => host === last?.host && port === last.port;
-    return [...addresses.filter(isLast), ...addresses.filter((address) => !isLast(address))];
+    const first = this.#preferred.get(id);
+    const isFirst = ({ host, port }: Address) => host === first?.host && port === first.port;
+    return [...addresses.filter(isFirst), ...addresses.filter((address) => !isFirst(address))];
   }
 
   #wait(id: NodeId, addresses: number): number {
@@ -111,7 +110,7 @@ export class Dialer {
   }
 
   #forget(known: ReadonlySet<NodeId>): void {
-    for (const kept of [this.#rounds, this.#turns, this.#reached])
+    for (const kept of [this.#rounds, this.#turns, this.#preferred])
       for (const id of kept.keys()) if (!known.has(id)) kept.delete(id);
   }
 }

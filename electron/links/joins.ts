@@ -3,9 +3,10 @@
  * and not for long. What is said on them is for `membership/joining/` to know; each side gets both certificates,
  * to bind what it says to this very connection.
  */
+import { formatAddress } from '../../shared/contract/address.ts';
 import { type MembershipSaid, memberSaid, type NobodyWhy } from '../../shared/contract/membership-words.ts';
 import type { TLSSocket } from 'node:tls';
-import { assertLinkAddress, formatAddress, plainHost } from './address.ts';
+import { assertLinkAddress, plainHost } from './address.ts';
 import { Connection, type ConnectionFault, type ConnectionHandlers } from './connection.ts';
 import { encodeFrame, HEADER_BYTES } from './frames.ts';
 import { type Credentials, credentialsOf, JOIN_PROTOCOL, peerCertificate, secureDial } from './secure.ts';

@@ -35,7 +35,7 @@ export function linkLane(
       if (others.some((other) => isCopy(boots.get(other) ?? null, boot))) return connection.close();
       for (const other of others) other.close();
       boots.set(connection, boot);
-      if (dialled !== null) dialer.reached(node, dialled);
+      if (dialled !== null) dialer.prefer(node, dialled);
       // A peer that dials again lost its end of the connection before.
       peers.get(node, direction)?.close();
       if (peers.add(node, direction, connection)) up(node, hello, host);

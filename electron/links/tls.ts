@@ -43,6 +43,8 @@ export type TlsLinks<M> = Links<M> &
   Readonly<{
     /** From the next connection on, what this node proves itself with. Throws where it cannot be used. */
     setIdentity: (identity: LinkIdentity) => void;
+    /** The next attempt to dial that peer is at this one of its addresses. */
+    prefer: (peer: NodeId, address: Address) => void;
   }>;
 
 /**
@@ -181,6 +183,10 @@ class SecureLinks<M> implements TlsLinks<M> {
 
   connected(): ReadonlySet<NodeId> {
     return this.#peers.ids();
+  }
+
+  prefer(peer: NodeId, address: Address): void {
+    this.#dialer.prefer(peer, address);
   }
 
   disconnect(peer: NodeId, code: RefusalCode): void {

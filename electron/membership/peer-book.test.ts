@@ -4,14 +4,21 @@ import { PeerBook } from './peer-book.ts';
 const at = (host: string, port = 7100) => ({ host, port });
 
 describe('where a member is dialled', () => {
-  it('is where it last connected from, then where it was heard, then where it said it would be', () => {
+  it('is where it last connected from, then where somebody says, then where it was heard, then where it said it would be', () => {
     const book = new PeerBook();
     book.replace('roster', [['b', [at('10.0.0.1'), at('10.0.0.2')]]]);
     book.replace('seen', [['b', [at('10.0.0.2'), at('10.0.0.3')]]]);
     expect(book.peers(['b'])[0]?.addresses[0]).toEqual(at('10.0.0.2'));
-    book.connected('b', at('10.0.0.4'));
+    book.note('connected', 'b', at('10.0.0.4'));
+    book.note('typed', 'b', at('10.0.0.5'));
     const [peer] = book.peers(['b']);
-    expect(peer?.addresses.map(({ host }) => host)).toEqual(['10.0.0.4', '10.0.0.2', '10.0.0.3', '10.0.0.1']);
+    expect(peer?.addresses.map(({ host }) => host)).toEqual([
+      '10.0.0.4',
+      '10.0.0.5',
+      '10.0.0.2',
+      '10.0.0.3',
+      '10.0.0.1',
+    ]);
   });
 
   it('is forgotten where its source knows it no more', () => {

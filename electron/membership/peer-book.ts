@@ -1,6 +1,6 @@
 /**
- * Where to dial whom: what members said through the log, what was heard on the LAN, and where they last connected
- * from. All of it only says where to try; who answers there is for TLS to say.
+ * Where to dial whom: what members said through the log, what was heard on the LAN, where they last connected from,
+ * and what somebody typed. All of it only says where to try; who answers there is for TLS to say.
  */
 import type { Address, Peer } from '../links/types.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -8,15 +8,16 @@ import type { NodeId } from '../raft/types.ts';
 /** Addresses tried of one member at most. */
 const MAX_TRIED = 12;
 
-export type Source = 'connected' | 'seen' | 'roster';
+export type Source = 'connected' | 'typed' | 'seen' | 'roster';
 /** The freshest knowledge first. */
-const ORDER: readonly Source[] = ['connected', 'seen', 'roster'];
+const ORDER: readonly Source[] = ['connected', 'typed', 'seen', 'roster'];
 
 const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
 
 export class PeerBook {
   readonly #sources: Record<Source, Map<NodeId, readonly Address[]>> = {
     connected: new Map(),
+    typed: new Map(),
     seen: new Map(),
     roster: new Map(),
   };
@@ -38,9 +39,9 @@ export class PeerBook {
     this.#merged.clear();
   }
 
-  /** A member is, or was until now, connected from there. */
-  connected(id: NodeId, address: Address): void {
-    this.#sources.connected.set(id, [address]);
+  /** What one source knows now of one member: that it connected from there, or that somebody says it is there. */
+  note(source: Source, id: NodeId, address: Address): void {
+    this.#sources[source].set(id, [address]);
     this.#merged.delete(id);
   }
 

@@ -81,6 +81,7 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
     case 'shop.enter':
       return <Entered />;
     case 'member.rename':
+    case 'member.find':
     case 'member.replace':
     case 'member.remove':
       return <MemberForm form={dialog.form} id={dialog.id} />;

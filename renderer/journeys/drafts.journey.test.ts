@@ -66,6 +66,8 @@ const TYPED: Fields = {
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
   title: string;
+  /** The workstation on which it is opened, where that matters. */
+  at?: number;
   /** What makes it refused, as it is sent: by the shop where it can be. */
   refused: Fields;
   /** What it says then; null: nothing that could be typed there is refused. */
@@ -234,8 +236,20 @@ const FORMS: {
       ),
     ...{ refused: { name: 'Workstation 3' }, why: /Another workstation is called "Workstation 3"/ },
   },
+  'member.find': {
+    title: 'Find Workstation 1',
+    at: 2,
+    async open(page) {
+      await journey().shop.kill(1);
+      const card = await workstation(page, 'Workstation 1');
+      await says(card, /Cannot be reached/);
+      return openByMenu(card, 'Workstation 1', 'Find by address…', 'Find Workstation 1');
+    },
+    ...{ refused: { address: '127.0.0.1:9' }, why: /Workstation 1 does not answer at 127\.0\.0\.1:9\./ },
+  },
   'member.replace': {
     title: 'Replace Workstation 1',
+    at: 3,
     open: async (page) =>
       openByMenu(
         await workstation(page, 'Workstation 1'),
@@ -308,7 +322,7 @@ afterEach(async () => {
 });
 
 describe('every form', () => {
-  it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, (at % 3) + 1] as const))(
+  it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
     '%s: a refusal, a crash and a closed window leave its fields as they were',
     async (_kind, { open, title, refused, why }, number) => {
       const first = await journey().consoles.open(number);

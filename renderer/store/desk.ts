@@ -34,6 +34,7 @@ export type OpenDialog =
         | 'job.edit'
         | 'job.cancel'
         | 'member.rename'
+        | 'member.find'
         | 'member.replace'
         | 'member.remove';
       id: string;

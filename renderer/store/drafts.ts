@@ -48,6 +48,7 @@ const ABOUT: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'shop.leave': {},
   'shop.enter': {},
   'member.rename': { id: text },
+  'member.find': { id: text },
   'member.replace': { id: text },
   'member.remove': { id: text },
 };

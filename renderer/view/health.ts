@@ -1,4 +1,5 @@
 /** How the shop is, as this page can tell: the shop's own words, unless the page hears nothing of it. */
+import { formatAddress } from '../../shared/contract/address.ts';
 import type { Health, Member } from '../../shared/contract/health.ts';
 import { shopWords } from '../../shared/contract/health-words.ts';
 import type { HealthWords } from '../../shared/contract/health-words.ts';
@@ -41,8 +42,8 @@ export function placeOf({
   link,
 }: Pick<Member, 'self' | 'http' | 'link'>): Readonly<{ text: string; href: string | null }> | null {
   // Its console answers on its own loopback, which is not this computer's.
-  if (link !== null && !isLoopback(link.host)) return { text: `${link.host}:${link.port}`, href: null };
+  if (link !== null && !isLoopback(link.host)) return { text: formatAddress(link), href: null };
   if (http === null) return null;
-  const text = `${http.host}:${http.port}`;
+  const text = formatAddress(http);
   return { text, href: self ? null : `http://${text}/` };
 }

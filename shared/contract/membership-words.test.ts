@@ -23,6 +23,7 @@ const EXAMPLES: { readonly [C in MembershipWhyCode]: Extract<MembershipWhy, { co
   inShop: { code: 'inShop', params: {} },
   itself: { code: 'itself', params: {} },
   nobodyOn: { code: 'nobodyOn', params: {} },
+  notThere: { code: 'notThere', params: { name: 'Laser-PC', address: '192.168.1.7:7100' } },
   former: { code: 'former', params: {} },
   notSeen: { code: 'notSeen', params: {} },
   noShop: { code: 'noShop', params: {} },

@@ -30,6 +30,7 @@ type Plain = Readonly<{
   inShop: None;
   itself: None;
   nobodyOn: None;
+  notThere: Named & Readonly<{ address: string }>;
   former: None;
   notSeen: None;
   noShop: None;

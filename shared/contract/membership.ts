@@ -113,6 +113,8 @@ export const Action = z.discriminatedUnion('action', [
   z.object({ action: z.literal('revoke'), id: Id }),
   z.object({ action: z.literal('rename'), id: Id, name: Name }),
   z.object({ action: z.literal('pin'), id: Id, pinned: z.boolean() }),
+  /** A member that cannot be reached is looked for there. Nothing goes on record, so it needs no majority. */
+  z.object({ action: z.literal('find'), id: Id, address: Address }),
   z.object({ action: z.literal('remove'), id: Id }),
   /** `by` takes the place of a machine that will not come back. */
   z.object({ action: z.literal('replace'), id: Id, by: Id }),

@@ -180,6 +180,12 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'shop',
     act: menu('Workshop', 'Rename…'),
   },
+  'member.find': {
+    name: 'dialog-find-member',
+    stage: 'readingOnly',
+    screen: 'shop',
+    act: menu('Workshop', 'Find by address…'),
+  },
   'member.replace': {
     name: 'dialog-replace-member',
     stage: 'busy',

@@ -113,6 +113,13 @@ export class Host {
     cable?.into.put(cable.port, half);
   }
 
+  /** The switch passes it no multicast, as many access points do. */
+  withoutMulticast(name = 'eth0'): void {
+    const cable = this.#cables.get(name);
+    const setting = ['type', 'bridge_slave', 'mcast_flood', 'off'];
+    if (cable !== undefined) ip('-n', cable.into.namespace, 'link', 'set', cable.port, ...setting);
+  }
+
   /** Takes the interface out, cable and all. */
   unplug(name = 'eth0'): void {
     ip('-n', this.namespace, 'link', 'del', name);

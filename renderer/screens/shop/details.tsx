@@ -1,4 +1,5 @@
 import { ChevronRight } from 'lucide-react';
+import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Health, Member } from '../../../shared/contract/health.ts';
 import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
@@ -64,7 +65,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
                   <th scope="row">{member.name}</th>
                   <td>{member.id}</td>
                   <td>{t(`shop.details.roles.${roleOf(member)}`)}</td>
-                  <td>{member.link ? `${member.link.host}:${member.link.port}` : '–'}</td>
+                  <td>{member.link ? formatAddress(member.link) : '–'}</td>
                   <td className="end">{member.lag ?? '–'}</td>
                 </tr>
               ))}

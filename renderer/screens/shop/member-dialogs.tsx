@@ -1,8 +1,9 @@
+import { formatAddress } from '../../../shared/contract/address.ts';
 import type { Member } from '../../../shared/contract/health.ts';
 import { closeDialog, type OpenDialog } from '../../store/desk.ts';
 import { useWords } from '../../store/language.ts';
 import { useTyped } from '../../store/typed.ts';
-import { checkName } from '../../view/lobby.ts';
+import { checkAddress, checkName } from '../../view/lobby.ts';
 import { chosenOf } from '../../view/membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
 
@@ -15,6 +16,8 @@ export function MemberDialog({ form, member, members }: MemberDialogProps) {
   switch (form) {
     case 'member.rename':
       return <Rename member={member} />;
+    case 'member.find':
+      return <Find member={member} />;
     case 'member.replace':
       return <Replace member={member} others={othersOf(member, members)} />;
     case 'member.remove':
@@ -39,26 +42,73 @@ function Rename({ member }: Of) {
       action={checked.ok ? { action: 'rename', id: member.id, name: checked.value } : null}
       onClose={closeDialog}
     >
-      <div className="field">
-        <label htmlFor="member-name">{t('shop.rename.name')}</label>
-        <input
-          id="member-name"
-          name="name"
-          type="text"
-          autoComplete="off"
-          spellCheck={false}
-          value={name}
-          aria-invalid={!checked.ok}
-          aria-describedby={checked.ok ? undefined : 'member-name-below'}
-          onChange={(event) => type({ name: event.target.value })}
-        />
-        {!checked.ok && (
-          <p id="member-name-below" className="field-error">
-            {checked.sentence}
-          </p>
-        )}
-      </div>
+      <Line
+        name="name"
+        label={t('shop.rename.name')}
+        text={name}
+        wrong={checked.ok ? null : checked.sentence}
+        onText={(text) => type({ name: text })}
+      />
     </ActionDialog>
+  );
+}
+
+function Find({ member }: Of) {
+  const words = useWords();
+  const { t } = words;
+  // Where it was is mostly nearly where it is.
+  const [{ address }, type] = useTyped({ address: member.link === null ? '' : formatAddress(member.link) });
+  const checked = checkAddress(words, address);
+  return (
+    <ActionDialog
+      title={t('shop.find.title', { name: member.name })}
+      description={t('shop.find.description')}
+      submit={t('shop.find.submit')}
+      action={checked.ok ? { action: 'find', id: member.id, address: checked.value } : null}
+      onClose={closeDialog}
+    >
+      <Line
+        name="address"
+        label={t('shop.find.address')}
+        text={address}
+        wrong={checked.ok ? null : checked.sentence}
+        onText={(text) => type({ address: text })}
+      />
+    </ActionDialog>
+  );
+}
+
+type LineProps = Readonly<{
+  name: string;
+  label: string;
+  text: string;
+  /** Why it will not do; null: it will. */
+  wrong: string | null;
+  onText: (text: string) => void;
+}>;
+
+function Line({ name, label, text, wrong, onText }: LineProps) {
+  const id = `member-${name}`;
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        name={name}
+        type="text"
+        autoComplete="off"
+        spellCheck={false}
+        value={text}
+        aria-invalid={wrong !== null}
+        aria-describedby={wrong === null ? undefined : `${id}-below`}
+        onChange={(event) => onText(event.target.value)}
+      />
+      {wrong !== null && (
+        <p id={`${id}-below`} className="field-error">
+          {wrong}
+        </p>
+      )}
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import { LogOut, MonitorX, Pencil, Pin, PinOff, Replace as Swap } from 'lucide-react';
+import { LogOut, MonitorX, Pencil, Pin, PinOff, Replace as Swap, Search } from 'lucide-react';
 import type { Member } from '../../../shared/contract/health.ts';
 import { ActionMenu, type MenuAction } from '../../parts/action-menu.tsx';
 import { useWords } from '../../store/language.ts';
@@ -13,7 +13,7 @@ type MemberMenuProps = Readonly<{ member: Member; members: readonly Member[] }>;
 export function MemberMenu({ member, members }: MemberMenuProps) {
   const { t } = useWords();
   const { manage } = useManaging();
-  const { id, name, self, pinned, leaving } = member;
+  const { id, name, self, pinned, leaving, reachable } = member;
   if (leaving) return null;
   const isAlone = othersOf(member, members).length === 0;
   const pin = async () => {
@@ -31,6 +31,15 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
       icon: pinned ? <PinOff aria-hidden size={15} /> : <Pin aria-hidden size={15} />,
       run: () => void pin(),
     },
+    ...(reachable
+      ? []
+      : [
+          {
+            label: t('shop.workstation.find'),
+            icon: <Search aria-hidden size={15} />,
+            run: () => openDialog({ form: 'member.find', id }),
+          },
+        ]),
     ...(self || isAlone
       ? []
       : [

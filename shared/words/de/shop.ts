@@ -45,6 +45,7 @@ export const shop: Translation<typeof english> = {
     rename: 'Umbenennen …',
     pin: 'Immer an',
     unpin: 'Nicht immer an',
+    find: 'Per Adresse suchen …',
     replace: 'Ersetzen …',
     remove: 'Aus der Werkstatt entfernen …',
     leave: 'Werkstatt verlassen …',
@@ -63,6 +64,13 @@ export const shop: Translation<typeof english> = {
     description: 'Alle sehen den neuen Namen sofort.',
     submit: 'Umbenennen',
     name: 'Name',
+  },
+  find: {
+    title: '{{name}} suchen',
+    description:
+      'Für einen Arbeitsplatz, der an ist und nicht gefunden wird, etwa mit einem neuen Router. Seine Adresse steht auf seinem eigenen Bildschirm unter Werkstatt.',
+    submit: 'Suchen',
+    address: 'Adresse',
   },
   remove: {
     title: '{{name}} entfernen',

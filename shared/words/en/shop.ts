@@ -43,6 +43,7 @@ export const shop = {
     rename: 'Rename…',
     pin: 'Always on',
     unpin: 'Not always on',
+    find: 'Find by address…',
     replace: 'Replace…',
     remove: 'Remove from the shop…',
     leave: 'Leave the shop…',
@@ -61,6 +62,13 @@ export const shop = {
     description: 'Everybody sees the new name at once.',
     submit: 'Rename',
     name: 'Name',
+  },
+  find: {
+    title: 'Find {{name}}',
+    description:
+      'For a workstation that is on but cannot be reached, as after a new router. Type the address that its own Shop screen shows.',
+    submit: 'Find',
+    address: 'Address',
   },
   remove: {
     title: 'Remove {{name}}',
