@@ -47,10 +47,13 @@ async function leftInEnglish(page: Page): Promise<readonly string[]> {
   const shown = await page.evaluate(texts);
   return shown.filter((text) => {
     // Only where it looks English: there are many records.
-    if (!ENGLISH.test(text)) return false;
+    if (!ENGLISH.test(text) || PLACES_IN_JSON.includes(text)) return false;
     return ENGLISH.test(OWN.reduce((rest, each) => rest.replaceAll(each, ''), text));
   });
 }
+
+/** Where in a file something stands is said as the file says it. */
+const PLACES_IN_JSON = ['spools'];
 
 /** What the shop's people wrote: their records, the files that scenes bring in, and what they search for. */
 const OWN = [

@@ -66,8 +66,9 @@ function Foot({ bring: { step, send, close } }: Readonly<{ bring: Import }>) {
   const { t } = useWords();
   const isDone = step.step === 'done';
   const isNothing = step.step === 'looked' && !isReady(step);
-  const isPart = 'planned' in step && step.planned?.left !== undefined;
-  const bringIn = isPart ? 'imports.importPart' : 'imports.importAll';
+  const { left, leftOut } = ('planned' in step ? step.planned : null) ?? {};
+  const whole = leftOut === undefined ? 'imports.importAll' : 'imports.importRest';
+  const bringIn = left === undefined ? whole : 'imports.importPart';
   return (
     <footer className="modal-foot">
       {!isDone && (

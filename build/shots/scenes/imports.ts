@@ -1,4 +1,6 @@
 /** Bringing a file in. */
+import { exportShop } from '../../../shared/transfer/export.ts';
+import { shopOf } from '../../../shared/transfer/testing/shops.ts';
 import type { Stagehand } from '../stagehand.ts';
 import { acceptCommands } from './between.ts';
 import type { Scene } from './scene.ts';
@@ -15,6 +17,18 @@ const PRINTERS = [
   'MK4S-2,Prusa,MK4S,,0.4; 0.6,orange',
   ...Array.from({ length: 12 }, (_, n) => `A1-${n + 1},Bambu Lab,A1 mini,,0.4,white`),
 ];
+
+/** The export of a shop with so many spools, and a job that needs more than its spool was last weighed at. */
+function exportOf(count: number): string {
+  const full = { filament: { id: 'Teal' }, totalMg: 1_000_000, remainingMg: 1_000_000 };
+  const shop = shopOf([
+    { type: 'filament.create', id: 'Teal', material: 'ASA', colour: 'Teal' },
+    ...Array.from({ length: count }, (_, n) => ({ type: 'spool.create' as const, id: `T-${n}`, ...full })),
+    { type: 'job.create', id: 'Vase', printer: null, spool: 'T-0', file: 'vase.gcode', weightMg: 400_000 },
+    { type: 'spool.weigh', id: 'T-0', remainingMg: 390_000 },
+  ]);
+  return [...exportShop(shop)].join('');
+}
 
 export const IMPORTS: readonly Scene[] = [
   {
@@ -52,6 +66,24 @@ export const IMPORTS: readonly Scene[] = [
     async act(hands) {
       await giveFile(hands, 'photo.png', '\u0089PNG\0\0');
       await hands.see('.plan-summary[data-wrong=true]');
+    },
+  },
+  {
+    name: 'import-everything-in-parts',
+    stage: 'busy',
+    screen: 'printers',
+    async act(hands) {
+      await giveFile(hands, 'printraft.json', exportOf(1_100));
+      await hands.see('.plan-rows');
+    },
+  },
+  {
+    name: 'import-everything-but-one',
+    stage: 'busy',
+    screen: 'printers',
+    async act(hands) {
+      await giveFile(hands, 'printraft.json', exportOf(3));
+      await hands.page.getByRole('button', { name: hands.say('Import the others') }).waitFor();
     },
   },
   {

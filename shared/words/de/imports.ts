@@ -14,6 +14,7 @@ export const imports: Translation<typeof english> = {
   file: 'Datei',
   looking: 'Wird angesehen …',
   importAll: 'Alles importieren',
+  importRest: 'Die übrigen importieren',
   importPart: 'Diesen Teil importieren',
   left_one: 'Ein weiterer folgt im nächsten Teil.',
   left_other: '{{count}} weitere folgen in den nächsten Teilen.',

@@ -13,6 +13,7 @@ export const imports = {
   file: 'File',
   looking: 'Looking at it…',
   importAll: 'Import all of it',
+  importRest: 'Import the others',
   importPart: 'Import this part',
   left_one: 'One more follows in the next part.',
   left_other: '{{count}} more follow in further parts.',
