@@ -22,7 +22,11 @@ export function judge<S extends z.ZodType>(
 ): Settled<z.output<S>> | Unsettled {
   if (status === 200 || status === 201) {
     const parsed = answer.safeParse(read(text));
-    return parsed.success ? { kind: 'done', value: parsed.data } : failed(notPrintRaft(place, parsed.error));
+    if (parsed.success) return { kind: 'done', value: parsed.data };
+    if (jsonOf(text) === undefined) return failed(notPrintRaft(place, parsed.error));
+    // It said yes, in words that a newer workstation may have.
+    const why = `what answers on ${place} is another version of PrintRaft, or another program`;
+    return { kind: 'unsettled', why, cause: parsed.error };
   }
   const refusal = Refused.safeParse(jsonOf(text));
   if (!refusal.success || status < 400) return failed(notPrintRaft(place, refusal.error));

@@ -136,6 +136,7 @@ describe('a write', () => {
     ['lost, and then nobody is there any more', [lost, notSent]],
     // A 503 speaks of the second call alone.
     ['lost, and then there is no majority', [lost, refusal(503)]],
+    ['accepted in words of a newer version', [{ status: 200, text: '{"success":"in part"}' }]],
     ['lost, and then another program is there', [lost, stranger]],
   ])('%s may be done or not, and the key to ask with is told', async (_, answers) => {
     const failure = await failureOf(scripted(answers).write());
