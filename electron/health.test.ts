@@ -55,6 +55,7 @@ function knowledge(
       settled,
       split,
       forked,
+      stalled: false,
       drops: {},
       waiting: { answer: 0, append: 0, disk: 0 },
       backlogs: new Map(),
@@ -71,7 +72,7 @@ function hearing(
   const peers = new Map(
     said.map(([clockAheadMs, rules], n) => [
       `n-${n + 2}`,
-      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, rules, clockAheadMs },
+      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, stalled: false, rules, clockAheadMs },
     ]),
   );
   return { ...known, status: { ...known.status, peers } };
@@ -122,6 +123,7 @@ describe('what is found about a workstation by what the others say', () => {
       lag: 0,
       damaged: false,
       forked: true,
+      stalled: false,
       rules: RULES_VERSION,
       clockAheadMs: 0,
     };

@@ -75,9 +75,10 @@ export function healthOf(knowledge: Knowledge): Health {
 }
 
 function modeOf(
-  { core, reachableVoters, majority, leaderlessMs, settled, split, forked }: ReplicaStatus,
+  { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled }: ReplicaStatus,
   members: number,
 ): Mode {
+  if (stalled) return 'readingOnly';
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
   if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
   if (!settled) return 'starting';
@@ -95,12 +96,15 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   const apart = heard.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > CLOCK_MS);
   const [other] = apart;
   const forked = heard.filter((peer) => peer.forked);
+  const stalled = heard.filter((peer) => peer.stalled);
   const newer = heard.filter(({ rules }) => rules > RULES_VERSION);
   const older = heard.filter(({ rules }) => rules < RULES_VERSION);
   const names = (those: readonly Readonly<{ name: string }>[]) => those.map(({ name }) => name);
   return [
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
+    ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
+    ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
     // One among several whose clock differs from everybody's has it wrong itself, and is told there.
     ...(other !== undefined && apart.length * 2 >= heard.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]

@@ -38,7 +38,7 @@ export async function runProcess(
     // npm and the terminal may each send the same signal.
     if (ending) return;
     ending = true;
-    setTimeout(() => process.exit(code), STOP_MS).unref();
+    setTimeout(() => cutShort(code), STOP_MS).unref();
     void starting
       .then((running) => running.stop())
       .then(
@@ -72,6 +72,13 @@ export async function runProcess(
   } catch (cause) {
     return die(cause);
   }
+}
+
+/** `process.exit` waits for Node's threads, and one that waits for a disk may never come back. */
+function cutShort(code: number): void {
+  if (!process.getActiveResourcesInfo().some((kind) => kind.startsWith('FSReq'))) process.exit(code);
+  say('printraft: The disk does not answer; this workstation ends without waiting for it.');
+  process.kill(process.pid, 'SIGKILL');
 }
 
 /** A fault in the program: see `crash.ts`. */

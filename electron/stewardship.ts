@@ -36,6 +36,7 @@ export type StewardshipOptions = WhereaboutsOptions &
       | 'core'
       | 'appliedTerm'
       | 'peers'
+      | 'helpers'
       | 'rules'
       | 'knownRules'
       | 'raise'
@@ -71,14 +72,14 @@ export class Stewardship {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
-    const { roster, replica, links } = options;
+    const { roster, replica } = options;
     this.#whereabouts = new Whereabouts(options);
     this.#steward = new Steward({
       self: this.#node,
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
       roster,
-      connected: () => links.connected(),
+      connected: () => replica.helpers,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
       handOver: (to) => replica.handOver(to),

@@ -71,7 +71,9 @@ export const COMMANDS: readonly Command[] = [
     summary: 'How the shop is: its workstations, and which of them leads.',
     run: async (shop) => {
       const status = await shop.status();
-      return { json: status, text: tellStatus(status) };
+      // The original system has no such call.
+      const now = await shop.membership().catch(() => null);
+      return { json: status, text: tellStatus(status, now?.mode === 'readingOnly') };
     },
   },
   {

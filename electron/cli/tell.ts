@@ -72,14 +72,16 @@ export function tellPeers(peers: readonly Peer[], leader: Leader | null = null):
   );
 }
 
-export function tellStatus({ leader, peers }: NodeStatusAnswer): string {
+/** @param isReadingOnly having a leader is not enough for changes: a disk may hang */
+export function tellStatus({ leader, peers }: NodeStatusAnswer, isReadingOnly = false): string {
   if (peers.length === 0) return tellPeers(peers);
   const alive = peers.filter(({ status }) => status === 'alive').length;
   const are = `${alive} of ${peers.length} ${peers.length === 1 ? 'workstation' : 'workstations'} alive`;
+  const changes = isReadingOnly ? 'Reading only: the Shop screen says why.' : 'Changes can be made.';
   const sentence =
     leader === null
       ? `${are}. No leader found: the shop is reading only until most of them are back.`
-      : `${are}, led by ${visible(leader.node_id)}. Changes can be made.`;
+      : `${are}, led by ${visible(leader.node_id)}. ${changes}`;
   return `${sentence}\n\n${tellPeers(peers, leader)}`;
 }
 

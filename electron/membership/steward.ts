@@ -29,6 +29,7 @@ export type StewardPorts = Readonly<{
   roster: () => Roster;
   /** Of the entry that `roster` is as of. After a start a node may lead long before that is its own. */
   appliedTerm: () => Term;
+  /** The peers with a link that can follow: one whose disk hangs is of no more use than one that is off. */
   connected: () => ReadonlySet<NodeId>;
   /** Whether that peer said that its disk has forgotten something; it says so long before it counts as stable. */
   damaged: (peer: NodeId) => boolean;

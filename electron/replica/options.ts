@@ -21,7 +21,7 @@ export type Timing = Readonly<{
   election: number;
   /** After the leader's connection closed, a campaign starts within this time. */
   disconnect: number;
-  /** A leader whose own write takes this long hands over. */
+  /** Whose own write takes this long says so and is not counted on; a leader hands over. */
   stalledDisk: number;
   /** How often each node tells the others how far it is. */
   status: number;

@@ -36,6 +36,8 @@ export type Parts = Readonly<{
   proposals: Proposals;
   comparison: Comparison;
   exchange: StatusExchange;
+  /** Whether the disk hangs. */
+  isStalled: () => boolean;
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
@@ -89,6 +91,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     durable: (write) => driver.input({ type: 'persisted', write }),
     failed,
   });
+  const isStalled = () => disk.stalledMs >= timing.stalledDisk;
   const commit = () => driver.view().commit;
   const knownCommit = new KnownCommit(restored.hardState.commit, commit, () =>
     driver.input({ type: 'writeCommit' }),
@@ -110,7 +113,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     commit,
     own: () => {
       const { lastIndex: last, damaged } = driver.view();
-      return { applied: state.machine.index, last, damaged, forked: comparison.forked };
+      return { applied: state.machine.index, last, damaged, forked: comparison.forked, stalled: isStalled() };
     },
   });
   const outbox = new Outbox({
@@ -120,7 +123,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     now,
     leaderInReach: whole.leaderInReach,
-    mayWrite: () => !comparison.split && !comparison.forked,
+    mayWrite: () => !comparison.split && !comparison.forked && !isStalled(),
     hasSession: (session) => state.machine.hasSession(session),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,
@@ -164,6 +167,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     comparison,
     exchange,
+    isStalled,
     now,
     leadership,
     dropped,

@@ -38,6 +38,7 @@ import {
   reachOf,
   type ReplicaStatus,
   SPLIT,
+  STALLED,
   whyNotNow,
 } from './status.ts';
 import { refusalOf, runOf, type WireMessage } from './wire.ts';
@@ -145,6 +146,10 @@ export class Replica {
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
     return this.#parts.exchange.peers;
   }
+  /** The peers that are connected and can follow. */
+  get helpers(): ReadonlySet<NodeId> {
+    return this.#parts.exchange.helpers();
+  }
   /** A look into the core alone, which costs less than `status`. */
   get core(): CoreView {
     return this.#parts.driver.view();
@@ -238,6 +243,7 @@ export class Replica {
       settled: this.#leadership.settled,
       split: this.#parts.comparison.split,
       forked: this.#parts.comparison.forked,
+      stalled: this.#parts.isStalled(),
       drops: { ...links.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
         answer: this.#parts.outbox.waiting,
@@ -251,6 +257,7 @@ export class Replica {
   // ---- what happens
 
   #tick(ticks: number): void {
+    this.#parts.disk.pass(ticks * this.#timing.tick);
     this.#sinceBeat += ticks * this.#timing.tick;
     if (this.#sinceBeat >= this.#timing.status) {
       // Ticks that come together may be more than were wanted.
@@ -267,6 +274,7 @@ export class Replica {
   #whyNot(): string {
     const { forked, split } = this.#parts.comparison;
     if (forked) return FORKED;
+    if (this.#parts.isStalled()) return STALLED;
     return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
   }
 

@@ -10,13 +10,14 @@ const THEIRS: Of<'status'> = {
   last: 7,
   damaged: false,
   forked: false,
+  stalled: false,
   rules: 2,
   wall: 0,
 };
 
 /** One that has told `b` and `c` how it is, and heard from them. */
 function acquainted() {
-  const own = { applied: 1, last: 1, damaged: false, forked: false };
+  const own = { applied: 1, last: 1, damaged: false, forked: false, stalled: false };
   const backlogs = new Map([
     ['b', 0],
     ['c', 0],

@@ -20,7 +20,7 @@ export type StatusExchangeOptions = Readonly<{
   }>;
   clock: Pick<Clock, 'wall' | 'monotonic'>;
   /** How this replica is now. */
-  own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked'>;
+  own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked' | 'stalled'>;
   /** Its commit index. */
   commit: () => Index;
 }>;
@@ -49,10 +49,12 @@ export class StatusExchange {
   /** The peers that are connected, but for those that cannot follow. */
   helpers(): ReadonlySet<NodeId> {
     const connected = this.#options.links.connected();
-    const isForked = (peer: NodeId) => this.#peers.get(peer)?.forked === true;
+    const helps = (peer: NodeId) => {
+      const said = this.#peers.get(peer);
+      return said === undefined || !(said.forked || said.stalled);
+    };
     // Asked with every change: nothing is made as long as all is well.
-    for (const peer of connected)
-      if (isForked(peer)) return new Set([...connected].filter((one) => !isForked(one)));
+    for (const peer of connected) if (!helps(peer)) return new Set([...connected].filter(helps));
     return connected;
   }
 
@@ -73,10 +75,10 @@ export class StatusExchange {
     this.#tell([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
   }
 
-  heard(peer: NodeId, { applied, last, damaged, forked, rules, wall, asks }: Of<'status'>): void {
+  heard(peer: NodeId, { applied, last, damaged, forked, stalled, rules, wall, asks }: Of<'status'>): void {
     const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
     const lag = Math.max(0, this.#options.commit() - applied);
-    this.#peers.set(peer, { applied, last, lag, damaged, forked, rules, clockAheadMs });
+    this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
     if (asks === true) this.#tell([peer], () => this.#message());
   }

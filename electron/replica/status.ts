@@ -11,6 +11,8 @@ export type PeerStatus = Readonly<{
   damaged: boolean;
   /** It cannot follow the leader (`comparison.ts`), and so helps no change to be made. */
   forked: boolean;
+  /** Its disk has not finished a write for `timing.stalledDisk`: it helps none either. */
+  stalled: boolean;
   /** The newest rules that its program knows. */
   rules: number;
   /** How far its wall clock was ahead of this node's when it last said what time it is; null: it has not, or not since this one was set. */
@@ -36,6 +38,8 @@ export type ReplicaStatus = Readonly<{
   split: boolean;
   /** The shop goes on without changes that are committed here (`comparison.ts`). */
   forked: boolean;
+  /** The disk here has not finished a write for `timing.stalledDisk`. */
+  stalled: boolean;
   drops: Readonly<Record<string, number>>;
   /** Changes that wait here to be answered, to be appended; entries that wait for the disk. */
   waiting: Readonly<{ answer: number; append: number; disk: number }>;
@@ -69,6 +73,10 @@ export const SPLIT =
 /** What people read at a workstation whose log is not the shop's any more. */
 export const FORKED =
   'this workstation holds changes that the others have lost, and cannot follow them: its Shop screen says what to do';
+
+/** What people read at a workstation whose disk hangs. */
+export const STALLED =
+  'the disk of this workstation does not answer: work at another workstation, if there is one';
 
 /**
  * Why nothing can be written or read now, as one part of a sentence for people.

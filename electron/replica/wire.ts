@@ -79,6 +79,8 @@ const Wire = z.discriminatedUnion('type', [
     damaged: z.boolean(),
     /** It holds committed entries that the leader lacks, and takes no others; earlier versions do not tell. */
     forked: z.boolean().default(false),
+    /** Its disk does not finish a write; earlier versions do not tell. */
+    stalled: z.boolean().default(false),
     /** The newest rules that its program knows. */
     rules: z.int().positive().default(FIRST_VERSION),
     /** What its clock says, for people only; earlier versions do not tell. */

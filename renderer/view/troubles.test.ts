@@ -70,6 +70,21 @@ describe('the troubles of a shop', () => {
     expect(told).toEqual([expect.stringMatching(/the others have lost\. Export everything here/)]);
   });
 
+  it.each([
+    [
+      { code: 'diskHangs' as const },
+      [/^Reading only: the disk of this computer.* It goes on when the disk does/],
+    ],
+    [
+      { code: 'disksHang' as const, names: ['Laser-PC'] },
+      [/too few workstations can save changes\. $/, /does not answer on Laser-PC\. If it stays so/],
+    ],
+  ])('say once whose disk hangs: %j', (finding, expected) => {
+    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [finding] });
+    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(told).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
+  });
+
   it('say where lost changes still are, and do not promise that the shop goes on by itself', () => {
     const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });

@@ -1,6 +1,6 @@
 /** What concerns everybody on every screen as long as it lasts: what is wrong, and the way out of it. */
 import type { Finding, Health } from '../../shared/contract/health.ts';
-import { findingWords, forkedOthers, isForked, whoHelps } from '../../shared/contract/health-words.ts';
+import { findingWords, hasFinding, unhelpful, whoHelps } from '../../shared/contract/health-words.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Connection } from '../store/replica.ts';
 import { healthWords } from './health.ts';
@@ -19,7 +19,7 @@ export type Trouble = Readonly<{
 const SHOWN = 3;
 
 /** The worse, the earlier. What is not here is read on the screen of the shop. */
-const BAD: readonly Finding['code'][] = ['folderGone', 'lostChanges', 'diskLow'];
+const BAD: readonly Finding['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
 const URGENT: readonly Finding['code'][] = [...BAD, 'ownOlder', 'unreachable', 'clock'];
 
 /** The worst first, three at most. */
@@ -48,10 +48,11 @@ function ofShop(words: Words, health: Health | null, connection: Connection): re
 }
 
 function helpOf(words: Words, health: Health): string {
-  if (isForked(health)) return words.t('health.findings.forkedHelp');
+  if (hasFinding(health, 'forked')) return words.t('health.findings.forkedHelp');
+  if (hasFinding(health, 'diskHangs')) return words.t('health.findings.diskHangsHelp');
   // The sentence itself says what helps.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
   const names = whoHelps(words, health);
   if (names !== null) return words.t('health.help.switchOn', { names });
-  return forkedOthers(health).length > 0 ? '' : words.t('health.help.moment');
+  return unhelpful(health).length > 0 ? '' : words.t('health.help.moment');
 }

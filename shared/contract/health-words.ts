@@ -88,9 +88,11 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
     case 'older':
     case 'ownOlder':
     case 'lostChanges':
+    case 'disksHang':
       return { sentence: t(`health.findings.${code}`, { names: all(finding.names) }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
+    case 'diskHangs':
     case 'folderGone':
     case 'forked':
       return { sentence: t(`health.findings.${code}`), help };
@@ -107,11 +109,12 @@ export function whoHelps(words: Words, health: Health): string | null {
   return helps && silent.length > 0 ? words.all(silent) : null;
 }
 
-export const isForked = ({ findings }: Health): boolean => findings.some(({ code }) => code === 'forked');
+export const hasFinding = ({ findings }: Health, code: Finding['code']): boolean =>
+  findings.some((finding) => finding.code === code);
 
-/** Those that hold changes which this workstation lacks, by name: they can be reached, and help no change to be made. */
-export const forkedOthers = ({ findings }: Health): readonly string[] =>
-  findings.flatMap((finding) => (finding.code === 'lostChanges' ? finding.names : []));
+/** Those that can be reached and help no change to be made, by name. */
+export const unhelpful = ({ findings }: Health): readonly string[] =>
+  findings.flatMap((one) => (one.code === 'lostChanges' || one.code === 'disksHang' ? one.names : []));
 
 /** The voters that cannot be reached from here, by name. */
 export function missing({ members }: Health): readonly string[] {
@@ -132,7 +135,7 @@ function nothingToSpare({ t, all }: Words, health: Health): string {
   if (only !== undefined && voters.length === 1 && health.members.length > 1)
     return t('health.changesNeed', { name: only.name });
   const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
-  const running = all(reached.filter((name) => !forkedOthers(health).includes(name)));
+  const running = all(reached.filter((name) => !unhelpful(health).includes(name)));
   return silent.length === 0
     ? t('health.everyOne', { running })
     : t('health.untilBack', { running, names: all(silent) });
@@ -147,9 +150,11 @@ function whoDecides({ t, all }: Words, health: Health): string {
 /** How fresh the screen is, is told beside it: it grows older while nothing is heard. */
 function readingOnly(words: Words, health: Health): string {
   const { waitingFor } = health;
-  if (isForked(health)) return words.t('health.forked');
+  if (hasFinding(health, 'forked')) return words.t('health.forked');
+  if (hasFinding(health, 'diskHangs')) return words.t('health.diskHangs');
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
     return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
-  return words.t(waitingFor !== null && forkedOthers(health).length > 0 ? 'health.tooFew' : 'health.finding');
+  if (waitingFor === null || unhelpful(health).length === 0) return words.t('health.finding');
+  return words.t(hasFinding(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
 }

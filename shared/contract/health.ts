@@ -44,6 +44,10 @@ export const Finding = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['older', 'ownOlder']), names: z.array(z.string()) }),
   /** So little is left on the disk that holds its records. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
+  /** That disk does not finish a write. */
+  z.object({ code: z.literal('diskHangs') }),
+  /** The same, seen from the rest: where. */
+  z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
   /** The folder of its log was removed or moved while it runs. */
   z.object({ code: z.literal('folderGone') }),
   /** It holds changes that the rest of the shop has lost. */

@@ -55,6 +55,17 @@ export const MOMENTS: readonly Scene[] = [
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
+    name: 'disks-hang',
+    stage: 'busy',
+    screen: 'shop',
+    before: tellHealth((health) => ({
+      ...health,
+      mode: 'readingOnly',
+      findings: [{ code: 'diskHangs' }, { code: 'disksHang', names: ['Laser-PC'] }],
+    })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
     name: 'just-done',
     stage: 'busy',
     screen: 'filament',

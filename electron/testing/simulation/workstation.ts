@@ -131,7 +131,7 @@ export class SimWorkstation {
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
       roster: () => replica.roster,
-      connected: () => links.connected(),
+      connected: () => replica.helpers,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
       handOver: (to) => replica.handOver(to),

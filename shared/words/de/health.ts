@@ -20,6 +20,8 @@ export const health: Translation<typeof english> = {
   contradicted: 'Nur lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
   forked: 'Nur lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
   tooFew: 'Nur lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
+  diskHangs: 'Nur lesen: die Festplatte dieses Computers antwortet nicht.',
+  tooFewDisks: 'Nur lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
   nobodyTells: 'Niemand kann sagen, wessen Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um zu sehen, wessen Daten stimmen.',
   starting: 'Startet',
@@ -59,6 +61,11 @@ export const health: Translation<typeof english> = {
     ownOlderHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte dieses Computers ist fast voll: noch {{free}}.',
     diskLowHelp: 'Platz schaffen: ist sie voll, bleibt dieser Arbeitsplatz stehen.',
+    diskHangs: 'Die Festplatte dieses Computers antwortet nicht.',
+    diskHangsHelp:
+      'Es geht weiter, sobald sie antwortet. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
+    disksHang: 'Auf {{names}} antwortet die Festplatte nicht.',
+    disksHangHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
     forked:
       'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:

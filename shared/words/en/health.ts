@@ -17,6 +17,8 @@ export const health = {
   contradicted: 'Reading only: the workstations hold different records. {{decides}}',
   forked: 'Reading only: this workstation holds changes that the others have lost.',
   tooFew: 'Reading only: too few workstations hold the same records.',
+  diskHangs: 'Reading only: the disk of this computer does not answer.',
+  tooFewDisks: 'Reading only: too few workstations can save changes.',
   nobodyTells: 'Nobody can tell whose are right.',
   switchOnToTell: 'Switch on {{names}} to tell whose are right.',
   starting: 'Starting',
@@ -56,6 +58,11 @@ export const health = {
     ownOlderHelp: 'Update PrintRaft here.',
     diskLow: 'The disk of this computer is almost full: {{free}} are left.',
     diskLowHelp: 'Make room: on a full disk this workstation stops.',
+    diskHangs: 'The disk of this computer does not answer.',
+    diskHangsHelp:
+      'It goes on when the disk does. If that takes long, start this computer again and check its disk.',
+    disksHang: 'The disk does not answer on {{names}}.',
+    disksHangHelp: 'If it stays so, start the computer there again and check its disk.',
     forked:
       'The others went on without changes that this workstation has: a data folder was put back from a backup, or a disk was damaged.',
     forkedHelp:
