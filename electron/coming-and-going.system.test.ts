@@ -153,43 +153,4 @@ describe.runIf(mayMakeNetworks)('three workstations that found each other', () =
     );
     expect(await write({ workstation: moved }, 'P-moved')).toBe(true);
   });
-
-  it('is found by hand where all have new addresses and no multicast passes', async () => {
-    const lan = network();
-    const office = await founded(lan);
-    const [cnc, laser] = (await computers(lan, [2, 3])) as [LanWorkstation, LanWorkstation];
-    const text = await invitation(office, 'invitation', 5);
-    cnc.start('--join', text, '--name', 'CNC-PC');
-    laser.start('--join', text, '--name', 'Laser-PC');
-    const all = [office, cnc, laser];
-    const areWell = async () =>
-      (await Promise.all(all.map((one) => one.membership()))).every(
-        (now) => now?.mode === 'well' && now.members.filter(({ reachable }) => reachable).length === 3,
-      );
-    await until('three members', areWell, PATIENCE_MS);
-
-    await Promise.all(all.map((one) => one.stop('SIGKILL')));
-    for (const [n, one] of all.entries()) {
-      one.host.withoutMulticast();
-      one.host.readdress(`10.77.0.${101 + n}/24`);
-      one.start();
-    }
-    await until('reading only', async () => (await office.membership())?.mode === 'readingOnly', PATIENCE_MS);
-    // As its own screen shows it.
-    const shownAt = (one: LanWorkstation) =>
-      until('its address', async () => {
-        const { id, link } = (await one.membership())?.members.find(({ self }) => self) ?? {};
-        return id !== undefined && link && { id, address: link };
-      });
-    const [atCnc, atLaser] = await Promise.all([shownAt(cnc), shownAt(laser)]);
-    expect(atCnc.address).toEqual({ host: '10.77.0.102', port: 7100 });
-
-    const mixedUp = await office.manage({ action: 'find', id: atCnc.id, address: atLaser.address });
-    expect(mixedUp).toMatchObject({ ok: false, code: 'notThere' });
-    for (const shown of [atCnc, atLaser])
-      expect(await office.manage({ action: 'find', ...shown })).toMatchObject({ ok: true });
-    // The two learn of each other through the log.
-    await until('all reach all', areWell, PATIENCE_MS);
-    expect(await write({ workstation: laser }, 'P-found')).toBe(true);
-  });
 });

@@ -93,6 +93,10 @@ describe('printraft', () => {
     [['invite', '--hours', '-1'], '--hours must be a number above 0 and up to 4392, not "-1".'],
     [['shop-key', 'f', '--days', 'x'], '--days must be a number above 0 and up to 183, not "x".'],
     [['shops', 'join', 'x'], 'This workstation belongs to the shop "Northside" already.'],
+    [
+      ['members', 'find', 'Office', 'cnc:0'],
+      'WHERE must be like 192.168.1.7, cnc-pc:7100 or [fd00::7], not "cnc:0".',
+    ],
     [['members', 'pin', 'Attic'], 'There is no workstation "Attic"; printraft members lists them.'],
   ])('says what is wrong with %j', async (args, sentence) => {
     const member = await office();

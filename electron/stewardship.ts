@@ -142,6 +142,8 @@ export class Stewardship {
       case 'dialBack':
         this.#whereabouts.dialledBack(from, aside.reached);
         return this.#options.changed();
+      case 'introduction':
+        return this.#whereabouts.tryAt(aside.member, aside.address);
       case 'authorityKey':
       case 'authorityWanted':
         return this.#succession.receive(from, aside);

@@ -48,6 +48,10 @@ export class Whereabouts {
   readonly #unreached = new Map<string, number>();
   /** Has an event of a peer's id when a link with it opens. */
   readonly #linked = new EventTarget();
+  /** Where each peer listened when its link opened. */
+  readonly #linkedAt = new Map<string, Address>();
+  /** Somebody had to say where a member is: the others do not find each other either. */
+  #introduces = false;
   #bound: Address | null = null;
   #lately: readonly Address[] = [];
   #stopLooking: (() => void) | null = null;
@@ -108,6 +112,8 @@ export class Whereabouts {
   /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
   connected(peer: string, address: Address): void {
     this.#book.note('connected', peer, address);
+    this.#linkedAt.set(peer, address);
+    if (this.#introduces) this.#introduce(peer);
     this.#linked.dispatchEvent(new Event(peer));
     if (!isLoopback(address.host)) void this.#dialBack(peer);
   }
@@ -119,12 +125,20 @@ export class Whereabouts {
    */
   async find(peer: string, address: Address): Promise<boolean> {
     const { links } = this.#options;
+    this.#introduces = true;
+    // Also where there is a link: one to an address that is no more takes some seconds to be given up.
+    this.tryAt(peer, address);
     if (links.connected().has(peer)) return true;
-    this.#book.note('typed', peer, address);
-    links.prefer(peer, address);
     // It rejects for nothing but the time being up.
     await once(this.#linked, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
     return links.connected().has(peer);
+  }
+
+  /** That member is said to be there: the next attempt to dial it goes there. */
+  tryAt(peer: string, address: Address): void {
+    if (memberOf(this.#options.roster(), peer) === null) return;
+    this.#book.note('told', peer, address);
+    this.#options.links.prefer(peer, address);
   }
 
   /** That peer tried to dial this one. */
@@ -163,6 +177,14 @@ export class Whereabouts {
     } finally {
       this.#arriving = false;
     }
+  }
+
+  /** Tells a peer where the others are. The log cannot: it reaches only those who have a link with a leader. */
+  #introduce(peer: string): void {
+    const { links, replica } = this.#options;
+    for (const [member, address] of this.#linkedAt)
+      if (member !== peer && links.connected().has(member))
+        replica.tell(peer, { type: 'introduction', member, address });
   }
 
   #noteOwn(): readonly Address[] {

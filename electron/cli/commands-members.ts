@@ -1,7 +1,6 @@
 /** The commands for who belongs to the shop. */
+import { type Address, readLinkAddress } from '../../shared/contract/address.ts';
 import type { Action } from '../../shared/contract/membership.ts';
-import { parseAddress } from '../flags.ts';
-import type { Address } from '../links/types.ts';
 import type { Command, Told } from './commands.ts';
 import { Failure } from './failure.ts';
 import { inShop, invitationCalled, memberCalled, requestOf } from './members.ts';
@@ -10,7 +9,6 @@ import type { Shop } from './shop.ts';
 import { tellInvitation, tellInvitations, tellMembers, tellReasons, tellRequests } from './tell-members.ts';
 import { visible } from './text.ts';
 
-const PORT = 7100;
 const plain = { positionals: [], flags: {}, writes: false } as const;
 export const optionalText = (value: string, about: string) =>
   ({ value, about, required: false, kind: 'text' }) as const;
@@ -28,9 +26,12 @@ export function numberOf(flag: string, text: string, to: number): number {
   throw new Failure('usage', `--${flag} must be a number above 0 and up to ${to}, not "${text}".`);
 }
 
-/** Where a workstation listens, from `HOST[:PORT]`. Throws as `parseAddress`. */
-export const addressOf = (where: string): Address =>
-  parseAddress('WHERE', /:\d+$/.test(where) ? where : `${where}:${PORT}`);
+/** Where a workstation listens, as it was typed. Throws Failure. */
+export function addressOf(where: string): Address {
+  const address = readLinkAddress(where);
+  if (address !== null) return address;
+  throw new Failure('usage', `WHERE must be like 192.168.1.7, cnc-pc:7100 or [fd00::7], not "${where}".`);
+}
 
 function usesOf(text: string): number | null {
   if (text.toLowerCase() === 'any') return null;

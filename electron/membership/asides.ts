@@ -1,5 +1,6 @@
 /** What members tell each other beside Raft: nothing that the log would have to remember. */
 import { z } from 'zod';
+import { Address } from './roster/types.ts';
 
 const Generation = z.int().nonnegative();
 
@@ -16,5 +17,7 @@ export const Aside = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('authorityWanted'), generation: Generation }),
   /** Whether I could connect to you where you say that you listen. */
   z.strictObject({ type: z.literal('dialBack'), reached: z.boolean() }),
+  /** I have a link with that member, which listens there; you may not know where it is. */
+  z.strictObject({ type: z.literal('introduction'), member: z.string().min(1).max(64), address: Address }),
 ]);
 export type Aside = Readonly<z.output<typeof Aside>>;

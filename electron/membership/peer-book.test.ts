@@ -10,7 +10,7 @@ describe('where a member is dialled', () => {
     book.replace('seen', [['b', [at('10.0.0.2'), at('10.0.0.3')]]]);
     expect(book.peers(['b'])[0]?.addresses[0]).toEqual(at('10.0.0.2'));
     book.note('connected', 'b', at('10.0.0.4'));
-    book.note('typed', 'b', at('10.0.0.5'));
+    book.note('told', 'b', at('10.0.0.5'));
     const [peer] = book.peers(['b']);
     expect(peer?.addresses.map(({ host }) => host)).toEqual([
       '10.0.0.4',

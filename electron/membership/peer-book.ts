@@ -1,6 +1,6 @@
 /**
  * Where to dial whom: what members said through the log, what was heard on the LAN, where they last connected from,
- * and what somebody typed. All of it only says where to try; who answers there is for TLS to say.
+ * and what a person or another member told. All of it only says where to try; who answers there is for TLS to say.
  */
 import type { Address, Peer } from '../links/types.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -8,16 +8,16 @@ import type { NodeId } from '../raft/types.ts';
 /** Addresses tried of one member at most. */
 const MAX_TRIED = 12;
 
-export type Source = 'connected' | 'typed' | 'seen' | 'roster';
+export type Source = 'connected' | 'told' | 'seen' | 'roster';
 /** The freshest knowledge first. */
-const ORDER: readonly Source[] = ['connected', 'typed', 'seen', 'roster'];
+const ORDER: readonly Source[] = ['connected', 'told', 'seen', 'roster'];
 
 const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
 
 export class PeerBook {
   readonly #sources: Record<Source, Map<NodeId, readonly Address[]>> = {
     connected: new Map(),
-    typed: new Map(),
+    told: new Map(),
     seen: new Map(),
     roster: new Map(),
   };

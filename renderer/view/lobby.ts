@@ -1,10 +1,8 @@
 /** What the page of a workstation without a shop makes of what it is told and of what is typed. Pure. */
 import { line } from '../../shared/domain/text.ts';
+import { type Address, readLinkAddress } from '../../shared/contract/address.ts';
 import type { SeenShop } from '../../shared/contract/membership.ts';
 import type { Words } from '../../shared/words/words.ts';
-
-/** Where workstations listen for each other unless told otherwise. */
-const PORT = 7100;
 
 /** `123 456`: six digits that are compared by eye, or by ear. */
 export function grouped(digits: string): string {
@@ -43,15 +41,9 @@ export function checkName({ t }: Pick<Words, 't'>, of: 'name' | 'found', text: s
     : { ok: false, sentence: t(`lobby.${of}.strange`) };
 }
 
-type Address = Readonly<{ host: string; port: number }>;
-
 /** `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`: a host, and a port where it is not the usual one. */
 export function checkAddress({ t }: Pick<Words, 't'>, text: string): Checked<Address> {
-  const [, bracketed, plain, port] =
-    /^(?:\[([^\]\s]+)\]|([^\s:/@]+))(?::(\d{1,5}))?$/.exec(text.trim()) ?? [];
-  const host = bracketed ?? plain;
-  const number = port === undefined ? PORT : Number(port);
-  if (host !== undefined && host.length <= 255 && number >= 1 && number <= 65_535)
-    return { ok: true, value: { host, port: number } };
+  const value = readLinkAddress(text);
+  if (value !== null) return { ok: true, value };
   return { ok: false, sentence: t('lobby.address.wrong') };
 }

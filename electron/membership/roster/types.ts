@@ -17,7 +17,7 @@ export const Name = requiredLine(80);
 /** A founder's is as its cluster file has it, and has to come out of a snapshot as it went in. */
 const KeptName = z.string().min(1).max(80);
 const Fingerprint = z.string().min(16).max(64);
-const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
+export const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
 const Addresses = z.array(Address).max(MAX_ADDRESSES).readonly();
 /** Log age, ms (`replica/stamps.ts`). */
 const Age = z.number().nonnegative();

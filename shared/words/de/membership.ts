@@ -5,7 +5,7 @@ export const membership = {
   nobodyOn:
     'Kein anderer Arbeitsplatz der Werkstatt ist an. Erst einen einschalten, damit die Daten bei ihm bleiben.',
   notThere:
-    '{{name}} antwortet nicht unter {{address}}. Ist der Computer an, und lässt seine Firewall PrintRaft herein?',
+    '{{name}} antwortet nicht unter {{address}}. Steht diese Adresse dort unter Werkstatt, und lässt die Firewall dort PrintRaft herein?',
   former: 'Die Daten der Werkstatt, zu der er gehörte, liegen noch hier: erst neu anfangen.',
   notSeen: 'Jene Werkstatt ist nicht mehr zu sehen.',
   noShop: 'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt.',

@@ -5,7 +5,8 @@ export const membership = {
   inShop: 'This workstation belongs to a shop already.',
   itself: 'This is the workstation itself: it leaves, and is not removed.',
   nobodyOn: 'No other workstation of the shop is on. Switch one on first, so that the records stay with it.',
-  notThere: '{{name}} does not answer at {{address}}. Is it on, and does its firewall let PrintRaft in?',
+  notThere:
+    '{{name}} does not answer at {{address}}. Does its own Shop screen show that address, and does its firewall let PrintRaft in?',
   former: 'The records of the shop that it belonged to are still here: start over first.',
   notSeen: 'That shop is not in sight any more.',
   noShop: 'This workstation belongs to no shop yet.',
