@@ -1,13 +1,14 @@
 /** A disk that neither writes nor fails, while its workstation goes on talking. */
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
 import { hangingDisk } from './testing/hanging-disk.ts';
 import { belongs, computer, invitation, network } from './testing/lan-people.ts';
 import { LanWorkstation } from './testing/lan-workstation.ts';
+import { DIST } from './testing/run-entry.ts';
 import { until } from './testing/until.ts';
 
-const CLI = fileURLToPath(new URL('../dist/node/printraft.js', import.meta.url));
+const CLI = join(DIST, 'node', 'printraft.js');
 const PATIENCE_MS = 60_000;
 
 /** So many, called W-1 and on, each with a disk of its own that can hang. */
