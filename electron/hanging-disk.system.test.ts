@@ -59,6 +59,19 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     await running.said(/The disk does not answer/);
   });
 
+  it('leaves the others reading, and refusing changes for that reason, where they cannot do without it', async () => {
+    const { first, others } = await shopOf(3);
+    const all = [first, ...others];
+    for (const { workstation } of all) await untilMode(workstation, 'well');
+    const { members = [] } = (await first.workstation.membership()) ?? {};
+    const leader = all.find(({ name }) => name === members.find((one) => one.leader)?.name) ?? first;
+    for (const one of all) if (one !== leader) one.disk.hang();
+    await add(leader.workstation, 'caught');
+    await untilMode(leader.workstation, 'readingOnly');
+    expect(await add(leader.workstation, 'refused')).toContain('the disk of another workstation');
+    expect(await leader.workstation.ask('GET', '/api/v1/printers')).toBe('[]\n');
+  });
+
   it('is named by the others, who count on it no more and give its vote to one that has none', async () => {
     const { first, others } = await shopOf(4);
     const all = [first, ...others];

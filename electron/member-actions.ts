@@ -20,6 +20,7 @@ export type Drawn = Readonly<{ verifier: string; shown: NewInvitation }>;
 export type MemberActionPorts = Readonly<{
   self: string;
   roster: () => Roster;
+  /** Whether that member is on, and can take the records. */
   isConnected: (id: string) => boolean;
   /** Resolves with whether that member answers there. */
   find: (id: string, address: Address) => Promise<boolean>;

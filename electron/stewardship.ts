@@ -72,14 +72,15 @@ export class Stewardship {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
-    const { roster, replica } = options;
+    const { roster, replica, links } = options;
     this.#whereabouts = new Whereabouts(options);
     this.#steward = new Steward({
       self: this.#node,
       view: () => replica.core,
       appliedTerm: () => replica.appliedTerm,
       roster,
-      connected: () => replica.helpers,
+      connected: () => links.connected(),
+      stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
       handOver: (to) => replica.handOver(to),
@@ -158,13 +159,13 @@ export class Stewardship {
 
   /** @param operator the name of whoever asks, where one was picked */
   manage(action: Action, operator?: string): Promise<Managed> {
-    const { roster, links, submit, founding } = this.#options;
+    const { roster, replica, submit, founding } = this.#options;
     const { requests } = this.desk;
     return manageMember(
       {
         self: this.#node,
         roster,
-        isConnected: (id) => links.connected().has(id),
+        isConnected: (id) => replica.helpers.has(id),
         find: (id, address) => this.#whereabouts.find(id, address),
         submit: (command) => submit(command, operator),
         decide: (id, approved) =>

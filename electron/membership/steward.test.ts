@@ -18,6 +18,7 @@ function row(id: string): MemberRow {
 class Shop {
   now = 1_000_000;
   readonly damaged = new Set<string>();
+  readonly stalled = new Set<string>();
   readonly changes: MembershipChange[] = [];
   readonly samples: string[] = [];
   readonly handedOver: string[] = [];
@@ -47,6 +48,7 @@ class Shop {
         (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
       connected: () => new Set(this.#online),
       damaged: (peer) => this.damaged.has(peer),
+      stalled: (peer) => this.stalled.has(peer),
       reconfigure: (change) => void this.changes.push(change),
       handOver: (to) => void this.handedOver.push(to),
       versions: () => {
@@ -110,6 +112,27 @@ describe('The leader', () => {
     shop.pass(59_000);
     expect(shop.voters).toBe('');
     shop.pass(2_000);
+    expect(shop.voters).toBe('ABD');
+  });
+
+  it('swaps one whose disk hangs just so', () => {
+    const shop = new Shop('ABC', 'DE');
+    shop.pass(601_000);
+    shop.stalled.add('C');
+    shop.pass(59_000);
+    expect(shop.voters).toBe('');
+    shop.pass(2_000);
+    expect(shop.voters).toBe('ABD');
+  });
+
+  it('does not hold it against anybody that a disk hung for a moment', () => {
+    const shop = new Shop('ABC', 'D');
+    shop.stalled.add('D');
+    shop.pass(5_000);
+    shop.stalled.clear();
+    shop.pass(1_000);
+    shop.steward.quits('C', true);
+    shop.pass(250);
     expect(shop.voters).toBe('ABD');
   });
 

@@ -29,10 +29,11 @@ export type StewardPorts = Readonly<{
   roster: () => Roster;
   /** Of the entry that `roster` is as of. After a start a node may lead long before that is its own. */
   appliedTerm: () => Term;
-  /** The peers with a link that can follow: one whose disk hangs is of no more use than one that is off. */
   connected: () => ReadonlySet<NodeId>;
   /** Whether that peer said that its disk has forgotten something; it says so long before it counts as stable. */
   damaged: (peer: NodeId) => boolean;
+  /** Whether that peer says that its disk hangs: meanwhile it is of no more use than one that is off. */
+  stalled: (peer: NodeId) => boolean;
   reconfigure: (change: MembershipChange) => void;
   handOver: (to: NodeId) => void;
   /** The rules that the shop goes by, the newest that each peer said that it knows, and the log's age in ms. */
@@ -51,6 +52,8 @@ export class Steward {
   readonly #rules: PolicyRules;
   readonly #stability = new Map<NodeId, Stability>();
   readonly #caughtUp = new Map<NodeId, number | null>();
+  /** Apart from `#stability`: a disk that had to spin up is no lost link, and is not held against anybody afterwards. */
+  readonly #stalledSince = new Map<NodeId, number>();
   readonly #quitting = new Set<NodeId>();
   #leading: { term: number; since: number; sampledAt: number | null } | null = null;
   #handedOverAt = -Infinity;
@@ -120,10 +123,18 @@ export class Steward {
 
   /** Notes whether anything happened since the last call. */
   #watch(now: number): 'quiet' | 'eventful' {
-    const { view, roster, connected } = this.#ports;
+    const { view, roster, connected, stalled } = this.#ports;
     const { term, role, lastIndex, commit } = view();
     // Whoever comes is told by `isBack` or `quits`, so the number shows whoever went.
-    const outline = [term, role, lastIndex, commit, roster(), connected().size];
+    const outline = [
+      term,
+      role,
+      lastIndex,
+      commit,
+      roster(),
+      connected().size,
+      [...connected()].some(stalled),
+    ];
     if (outline.some((part, i) => part !== this.#outline[i])) this.#happenedAt = now;
     this.#outline = outline;
     // By then a silent voter has been swapped.
@@ -168,11 +179,12 @@ export class Steward {
 
   /** Whether somebody who stays could still take this node's lead or seat. */
   get canBeRelieved(): boolean {
-    const { self, view, connected, roster } = this.#ports;
+    const { self, view, connected, stalled, roster } = this.#ports;
     const { configuration, leader } = view();
     const { voters, outgoing } = configuration;
     const stays = roster().members.filter(
-      ({ id, leaving }) => id !== self && leaving === null && connected().has(id) && !this.#quitting.has(id),
+      ({ id, leaving }) =>
+        id !== self && leaving === null && connected().has(id) && !stalled(id) && !this.#quitting.has(id),
     );
     if (leader === self && stays.some(({ id }) => voters.includes(id))) return true;
     const votes = voters.includes(self) || outgoing.includes(self);
@@ -180,12 +192,14 @@ export class Steward {
   }
 
   #observe(core: CoreView, now: number): void {
-    const { roster, self, connected } = this.#ports;
+    const { roster, self, connected, stalled } = this.#ports;
     const online = connected();
     const ids = new Set(roster().members.map(({ id }) => id));
     for (const id of this.#stability.keys()) if (!ids.has(id)) this.#stability.delete(id);
     for (const id of ids) {
       const isOnline = id === self || online.has(id);
+      if (stalled(id)) this.#stalledSince.set(id, this.#stalledSince.get(id) ?? now);
+      else this.#stalledSince.delete(id);
       const known = this.#stability.get(id);
       this.#stability.set(
         id,
@@ -214,14 +228,15 @@ export class Steward {
     const { members: rows, presence } = roster();
     const members = rows.map(({ id, name, pinned, leaving }) => {
       const stability = this.#stability.get(id) ?? firstSeen(false, time);
+      const stalledSince = this.#stalledSince.get(id);
       return {
         id,
         name,
         pinned,
         leaving: leaving !== null,
         quitting: this.#quitting.has(id),
-        online: stability.online,
-        since: stability.since,
+        online: stability.online && stalledSince === undefined,
+        since: stalledSince ?? stability.since,
         flaps: flaps(stability, time),
         match: id === self ? core.stable : (core.progress.get(id)?.match ?? 0),
         caughtUpSince: this.#caughtUp.get(id) ?? null,

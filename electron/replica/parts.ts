@@ -57,6 +57,8 @@ export type Whole = Pick<Parts, 'leadership' | 'dropped' | 'failed'> &
     propose: (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
     /** The node that can take a write or tell a read index now, or null. */
     leaderInReach: () => NodeId | null;
+    /** Whether a majority is in reach, but only with some whose disks hang. */
+    lacksDisks: () => boolean;
   }>;
 
 /** Puts them together; nothing happens before the first input. */
@@ -123,7 +125,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     now,
     leaderInReach: whole.leaderInReach,
-    mayWrite: () => !comparison.split && !comparison.forked && !isStalled(),
+    mayWrite: () => !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks(),
     hasSession: (session) => state.machine.hasSession(session),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,

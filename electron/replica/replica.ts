@@ -33,6 +33,8 @@ import { assemble, type Parts } from './parts.ts';
 import { type Clock, Stamps, systemClock } from './stamps.ts';
 import {
   FORKED,
+  isMajority,
+  OTHERS_STALLED,
   type PeerStatus,
   type Reach,
   reachOf,
@@ -85,6 +87,7 @@ export class Replica {
       tick: (ticks) => this.#tick(ticks),
       propose: (ref, bodies, askers) => this.#propose(ref, bodies, askers),
       leaderInReach: () => this.#leaderInReach(),
+      lacksDisks: () => this.#lacksDisks(),
       leadership: (leader, term) => this.#leads(leader, term),
       dropped: (reason) => this.#dropped.set(reason, (this.#dropped.get(reason) ?? 0) + 1),
       failed: (cause) => this.#fail(cause),
@@ -146,7 +149,7 @@ export class Replica {
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
     return this.#parts.exchange.peers;
   }
-  /** The peers that are connected and can follow. */
+  /** The peers that are connected and help changes to be made. */
   get helpers(): ReadonlySet<NodeId> {
     return this.#parts.exchange.helpers();
   }
@@ -236,7 +239,7 @@ export class Replica {
       },
       founding: machine.founding,
       connected,
-      ...reachOf(core.configuration, core.id, this.#parts.exchange.helpers()),
+      ...this.#reach(this.helpers),
       peers: this.peers,
       snapshotIndex,
       leaderlessMs: this.#leadership.leaderlessMs(this.#clock.monotonic()),
@@ -275,6 +278,7 @@ export class Replica {
     const { forked, split } = this.#parts.comparison;
     if (forked) return FORKED;
     if (this.#parts.isStalled()) return STALLED;
+    if (this.#lacksDisks()) return OTHERS_STALLED;
     return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
   }
 
@@ -342,9 +346,14 @@ export class Replica {
     this.#options.on.status();
   }
 
-  #reach(): Reach {
-    const { driver, exchange } = this.#parts;
-    return reachOf(driver.view().configuration, this.#options.id, exchange.helpers());
+  #reach(peers = this.#parts.exchange.followers()): Reach {
+    return reachOf(this.#parts.driver.view().configuration, this.#options.id, peers);
+  }
+
+  #lacksDisks(): boolean {
+    const [followers, helpers] = [this.#parts.exchange.followers(), this.helpers];
+    if (helpers.size === followers.size) return false;
+    return isMajority(this.#reach(followers)) && !isMajority(this.#reach(helpers));
   }
 
   #leaderInReach(): NodeId | null {
@@ -352,8 +361,7 @@ export class Replica {
     const { leader } = this.#leadership;
     if (leader === null) return null;
     if (leader !== id) return links.connected().has(leader) ? leader : null;
-    const { reachableVoters, majority } = this.#reach();
-    return reachableVoters >= majority ? leader : null;
+    return isMajority(this.#reach()) ? leader : null;
   }
 
   // ---- the end

@@ -46,16 +46,14 @@ export class StatusExchange {
     return this.#peers;
   }
 
-  /** The peers that are connected, but for those that cannot follow. */
+  /** The peers that are connected, but for those that cannot follow: they confirm a leader, which is all that a read takes. */
+  followers(): ReadonlySet<NodeId> {
+    return this.#without('forked', this.#options.links.connected());
+  }
+
+  /** Those of them whose disks do not hang: they help changes to be made. */
   helpers(): ReadonlySet<NodeId> {
-    const connected = this.#options.links.connected();
-    const helps = (peer: NodeId) => {
-      const said = this.#peers.get(peer);
-      return said === undefined || !(said.forked || said.stalled);
-    };
-    // Asked with every change: nothing is made as long as all is well.
-    for (const peer of connected) if (!helps(peer)) return new Set([...connected].filter(helps));
-    return connected;
+    return this.#without('stalled', this.followers());
   }
 
   /** The newest rules that each peer's program knows. Kept when a peer goes: it does not forget what it knows. */
@@ -90,6 +88,13 @@ export class StatusExchange {
   down(peer: NodeId): void {
     this.#peers.delete(peer);
     this.#owed.delete(peer);
+  }
+
+  #without(trouble: 'forked' | 'stalled', peers: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
+    const isWell = (peer: NodeId) => this.#peers.get(peer)?.[trouble] !== true;
+    // Asked with every change: nothing is made as long as all is well.
+    for (const peer of peers) if (!isWell(peer)) return new Set([...peers].filter(isWell));
+    return peers;
   }
 
   #tell(peers: readonly NodeId[], messageFor: (peer: NodeId) => Of<'status'>): void {

@@ -49,6 +49,8 @@ export type ReplicaStatus = Readonly<{
 
 export type Reach = Pick<ReplicaStatus, 'reachableVoters' | 'majority'>;
 
+export const isMajority = ({ reachableVoters, majority }: Reach): boolean => reachableVoters >= majority;
+
 /** While voters change there are two majorities to be had (Raft §6): of the one that is harder to have. */
 export function reachOf(
   { voters, outgoing }: Configuration,
@@ -77,6 +79,10 @@ export const FORKED =
 /** What people read at a workstation whose disk hangs. */
 export const STALLED =
   'the disk of this workstation does not answer: work at another workstation, if there is one';
+
+/** And at one that cannot do without it. */
+export const OTHERS_STALLED =
+  'no majority: the disk of another workstation does not answer; the Shop screen says where';
 
 /**
  * Why nothing can be written or read now, as one part of a sentence for people.

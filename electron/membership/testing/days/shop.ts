@@ -169,6 +169,7 @@ export class Shop {
       roster: () => this.rosterOf(own()),
       connected: () => this.connected(own()),
       damaged: (peer) => this.cluster.node(peer).view.damaged,
+      stalled: () => false,
       reconfigure: (change) => void this.cluster.reconfigure(node.id, change),
       handOver: (to) => this.cluster.transfer(node.id, to),
       versions: () => ({ inForce: RULES_VERSION, known: new Map(), age: 0 }),
