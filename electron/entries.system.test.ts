@@ -422,15 +422,16 @@ describe('an identity', () => {
     const [data, backup] = [await emptyPlace(), await emptyPlace()];
     const identity = join(data, 'identity');
     /** Runs it on other ports until its health says that. */
-    const run = async (says: (link: number) => string, ...more: readonly string[]) => {
-      const { args, url, link } = await places();
+    const run = async (says: (http: number) => string, ...more: readonly string[]) => {
+      const { args, url, http } = await places();
       const node = started('headless', ['--data', data, ...more, ...args]);
       await node.said(/ · http/);
       const health = async () => (await fetch(`${url}/api/v2/membership`)).text();
-      await until(says(link), async () => (await health()).includes(says(link)));
+      await until(says(http), async () => (await health()).includes(says(http)));
       await node.kill('SIGTERM');
     };
-    const hasArrived = (link: number) => `"port":${link}`;
+    // This port is told as the log has it, which hears of it together with the boot.
+    const hasArrived = (http: number) => `"port":${http}`;
     await run(hasArrived, '--found', 'A');
     await cp(identity, backup, { recursive: true });
     await run(hasArrived);
