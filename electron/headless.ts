@@ -1,6 +1,6 @@
 /** `npm run node`: one workstation without a window. */
-import { formatAddress } from '../shared/contract/address.ts';
 import { hasStarted } from './engine.ts';
+import { formatAddress } from '../shared/contract/address.ts';
 import { directoryOf, intentOf } from './asked.ts';
 import { HELP, parseOptions } from './headless-options.ts';
 import { askedLan } from './lan-address.ts';

@@ -3,8 +3,8 @@
  * its window shows how to get into one. Where there can be no window, the same workstation runs in this process, with
  * its console in a browser.
  */
-import { formatAddress } from '../shared/contract/address.ts';
 import { hasStarted } from './engine.ts';
+import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
 import { directoryOf, intentOf } from './asked.ts';
 import { type Options, parseStartOptions, START_HELP } from './headless-options.ts';
