@@ -21,11 +21,10 @@ export function judge<S extends z.ZodType>(
   read: (text: string) => unknown,
 ): Settled<z.output<S>> | Unsettled {
   if (status === 200 || status === 201) {
-    const parsed = answer.safeParse(read(text));
+    const parsed = answer.safeParse(read(text), { reportInput: true });
     if (parsed.success) return { kind: 'done', value: parsed.data };
-    if (jsonOf(text) === undefined) return failed(notPrintRaft(place, parsed.error));
-    // It said yes, in words that a newer workstation may have.
-    const why = `what answers on ${place} is another version of PrintRaft, or another program`;
+    if (!parsed.error.issues.every(isNewWord)) return failed(notPrintRaft(place, parsed.error));
+    const why = `the workstation on ${place} runs another version, whose answer this one cannot read`;
     return { kind: 'unsettled', why, cause: parsed.error };
   }
   const refusal = Refused.safeParse(jsonOf(text));
@@ -35,6 +34,11 @@ export function judge<S extends z.ZodType>(
   if (status === 503) return failed(new Failure('unavailable', error));
   if (status >= 500) return { kind: 'unsettled', why: error.replace(/\.$/, ''), cause: undefined };
   return failed(new Failure('refused', error, problem === undefined ? {} : { problem }));
+}
+
+/** A text where one of some known ones belongs: so a newer workstation says yes. Another program's answer has another shape. */
+function isNewWord({ code, input }: z.core.$ZodIssue): boolean {
+  return code === 'invalid_value' && typeof input === 'string';
 }
 
 export function notPrintRaft(place: string, cause: unknown): Failure {
