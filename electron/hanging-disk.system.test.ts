@@ -35,7 +35,8 @@ const add = (workstation: LanWorkstation, id: string) =>
 
 describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
   it('says so, takes no change meanwhile, and goes on when the disk does', async () => {
-    const { workstation, disk } = (await shopOf(1)).first;
+    const { first, running } = await shopOf(1);
+    const { workstation, disk } = first;
     disk.hang();
     const caught = add(workstation, 'caught');
     await untilMode(workstation, 'readingOnly');
@@ -46,6 +47,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
 
     disk.recover();
     await untilMode(workstation, 'alone');
+    await running.said(/The disk took [\d.]+ s for one write/);
     expect(await workstation.adds('later')).toBe(true);
     expect(await workstation.ask('GET', '/api/v1/printers')).not.toContain('refused');
   });

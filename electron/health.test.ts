@@ -20,6 +20,7 @@ function knowledge(
     commit: 9,
     lastIndex: 9,
     damaged: false,
+    diskStalled: false,
     configuration: { voters: ids, outgoing: [], learners: [] },
   } as unknown as Knowledge['status']['core'];
   return {
@@ -55,7 +56,6 @@ function knowledge(
       settled,
       split,
       forked,
-      stalled: false,
       drops: {},
       waiting: { answer: 0, append: 0, disk: 0 },
       backlogs: new Map(),

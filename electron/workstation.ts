@@ -172,6 +172,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         stewardship.up(peer, hello, remoteAddress);
       },
       refused: (peer, code) => stewardship.refused(peer, code),
+      // Only afterwards: the log may lie on the same disk.
+      stalled: (ms) => options.log(`The disk took ${(ms / 1_000).toFixed(1)} s for one write.`),
       fatal: (cause) => {
         giveUp();
         if (cause instanceof DivergedError) options.diverged(roster);

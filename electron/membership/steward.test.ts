@@ -99,6 +99,7 @@ function view(configuration: Configuration): CoreView {
     configurationIndex: 7,
     configurationCommitted: true,
     committedInTerm: true,
+    diskStalled: false,
     transferringTo: null,
     damaged: false,
     progress: new Map(members.map((id) => [id, progress()])),

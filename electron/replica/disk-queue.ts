@@ -28,7 +28,6 @@ export class DiskQueue {
   readonly #on: DiskEvents;
   #waiting: Write | null = null;
   #busy: Promise<void> | null = null;
-  #stalledMs = 0;
 
   /** @param now monotonic ms */
   constructor(storage: Pick<Storage, 'append'>, now: () => number, on: DiskEvents) {
@@ -56,16 +55,6 @@ export class DiskQueue {
     return this.#busy !== null;
   }
 
-  /** For how long the write under way has been waited for, as told by `pass`; 0 where there is none. */
-  get stalledMs(): number {
-    return this.#stalledMs;
-  }
-
-  /** So much time has passed in which this process ran: a clock would blame the disk for a computer that slept. */
-  pass(ms: number): void {
-    if (this.isBusy) this.#stalledMs += ms;
-  }
-
   /** Entries that wait for the write under way. */
   get waiting(): number {
     return this.#waiting?.entries.length ?? 0;
@@ -85,7 +74,6 @@ export class DiskQueue {
         this.#waiting = null;
         const begun = this.#now();
         await this.#storage.append(append);
-        this.#stalledMs = 0;
         this.#on.written(this.#now() - begun);
         this.#on.durable(write);
       }

@@ -83,6 +83,8 @@ export type ReplicaOptions = Readonly<{
     roster: (roster: Roster) => void;
     /** A peer says something beside Raft. */
     aside: (from: NodeId, aside: Aside) => void;
+    /** A write has ended that counted as hanging (`timing.stalledDisk`); it took so many ms. */
+    stalled: (ms: number) => void;
     /** The node cannot go on: its disk or its state failed, or is wrong (`DivergedError`). It has stopped taking part. */
     fatal: (cause: unknown) => void;
   }>;

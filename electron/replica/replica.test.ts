@@ -331,6 +331,24 @@ describe('a node', () => {
     expect(shop.node(leader).storage.closed).toBe(1);
   });
 
+  it('whose disk takes 4 s for each write counts as hanging all along, and not between two writes as well', async () => {
+    const shop = await openShop();
+    const leader = shop.node(await shop.ready());
+    const slow = shop.node(shop.followers()[0]!);
+    let endWrite: () => void = () => undefined;
+    slow.storage.writing = () => new Promise((resolve) => (endWrite = resolve));
+    const hangs: unknown[] = [];
+    for (let second = 1; second <= 16; second++) {
+      await shop.settled(leader.running.submit(addPrinter(`model ${second}`)));
+      if (second % 4 === 0) endWrite();
+      await shop.run(1_000);
+      if (second > 8) hangs.push(leader.running.peers.get(slow.id)?.stalled);
+    }
+    slow.storage.writing = () => Promise.resolve();
+    endWrite();
+    expect(hangs).toEqual(Array(8).fill(true));
+  });
+
   it('drops what breaks the protocol, counts it by reason, and goes on', async () => {
     const shop = await openShop();
     const leader = await shop.ready();

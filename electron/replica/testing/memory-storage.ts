@@ -25,6 +25,8 @@ export class MemoryStorage implements Storage {
   dropped: Index = 0;
   /** Reading a snapshot begins once this is resolved. */
   reading: Promise<void> = Promise.resolve();
+  /** Each write ends once what this returns is resolved. */
+  writing: () => Promise<void> = turn;
   /** Times this was closed. */
   closed = 0;
   #incoming: Buffer = Buffer.alloc(0);
@@ -110,7 +112,7 @@ export class MemoryStorage implements Storage {
   }
 
   async #write(): Promise<void> {
-    await turn();
+    await this.writing();
     if (this.failure !== null) throw this.failure;
   }
 }

@@ -26,6 +26,7 @@ export class Workplace {
     beat: () => undefined,
     up: () => undefined,
     refused: () => undefined,
+    stalled: () => undefined,
     roster: () => undefined,
     aside: (from, aside) => void this.asides.push([from, aside]),
     fatal: (cause) => void (this.fatal = cause),

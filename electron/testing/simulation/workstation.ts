@@ -118,6 +118,7 @@ export class SimWorkstation {
         roster: nothing,
         aside: nothing,
         refused: nothing,
+        stalled: nothing,
         up: (peer) => this.#steward?.isBack(peer),
         fatal: (cause) => {
           if (cause instanceof StorageError) this.crash();
