@@ -90,6 +90,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await first.workstation.adds('made')).toBe(true);
     await untilMode(first.workstation, 'degraded');
     expect(await first.workstation.findings()).toContainEqual({ code: 'disksHang', names: [follower?.name] });
+    await first.workstation.host.run(process.execPath, [CLI, 'members']).said(/W-\d +its disk hangs/);
 
     // As one that is off: after a minute.
     await untilMode(first.workstation, 'well', 2 * PATIENCE_MS);

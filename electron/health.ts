@@ -133,5 +133,6 @@ function memberOf({ self, status, learned, addresses: here }: Knowledge, member:
     pinned,
     leaving: leaving !== null,
     lag: reachable ? lag : null,
+    diskHangs: own ? status.core.diskStalled : reachable && peer?.stalled === true,
   };
 }

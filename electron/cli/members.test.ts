@@ -18,6 +18,7 @@ const member = (id: string, name: string) => ({
   lag: 0,
   pinned: id === 'a',
   leaving: false,
+  diskHangs: false,
 });
 const answer = (fields: Partial<MembershipAnswer>): MembershipAnswer => ({
   ...membershipAnswer(NO_SHOP),

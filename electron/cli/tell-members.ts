@@ -19,8 +19,9 @@ export function tellMembers({ members }: InShop): string {
   );
 }
 
-function stateOf({ self, reachable, leaving, lag }: InShop['members'][number]): string {
+function stateOf({ self, reachable, leaving, lag, diskHangs }: InShop['members'][number]): string {
   if (leaving) return 'is leaving';
+  if (diskHangs) return self ? 'this one, its disk hangs' : 'its disk hangs';
   if (self) return 'this one';
   if (!reachable) return 'cannot be reached';
   return lag === null || lag === 0 ? 'up to date' : `${lag} behind`;

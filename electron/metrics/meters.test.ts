@@ -7,7 +7,7 @@ import { residentBytes } from './of-process.ts';
 
 const member = (id: string, fields: Partial<Health['members'][number]> = {}) => ({
   ...{ id, name: id.toUpperCase(), self: false, voter: true, leader: false, reachable: true, http: null },
-  ...{ link: null, lag: 0, pinned: false, leaving: false, ...fields },
+  ...{ link: null, lag: 0, pinned: false, leaving: false, diskHangs: false, ...fields },
 });
 
 const shop: Health = {

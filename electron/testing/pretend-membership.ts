@@ -154,6 +154,7 @@ export function aColleague(name: string, fields: Partial<Member> = {}): Member {
     lag: 0,
     pinned: false,
     leaving: false,
+    diskHangs: false,
     ...fields,
   };
 }

@@ -40,6 +40,7 @@ const self: Member = {
   lag: 0,
   pinned: false,
   leaving: false,
+  diskHangs: false,
 };
 
 const alone: Health = {

@@ -70,6 +70,7 @@ export function aMember(fields: Partial<Member> = {}): Member {
     lag: 0,
     pinned: false,
     leaving: false,
+    diskHangs: false,
   };
   return { id: 'workstation-1', name: 'Office', ...rest, ...fields };
 }

@@ -33,6 +33,7 @@ describe('a workstation says', () => {
     ['that it has everything', { lag: 0 }, 'Reachable, up to date'],
     ['that one change is to come', { lag: 1 }, 'Reachable, 1 change behind'],
     ['how many are to come', { lag: 1_234 }, 'Reachable, 1234 changes behind'],
+    ['that its disk hangs, however far it is', { lag: 0, diskHangs: true }, 'Its disk does not answer'],
     ['of itself that it has everything', { self: true, lag: null }, 'Up to date'],
     ['of itself how many are to come', { self: true, lag: 12 }, '12 changes behind'],
   ])('%s', (_, fields, words) => {

@@ -24,7 +24,7 @@ export function invitationWords(
   return words.t('shop.invitations.uses', { count: usesLeft, time });
 }
 
-type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag'>;
+type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskHangs'>;
 
 /**
  * Whether a workstation can be reached, and how far it is behind.
@@ -32,10 +32,11 @@ type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag'>;
  */
 export function stateWords(
   { t, number }: Pick<Words, 't' | 'number'>,
-  { leaving, reachable, self, lag }: State,
+  { leaving, reachable, self, lag, diskHangs }: State,
   cutOff: boolean,
 ): string {
   if (leaving) return t('shop.workstation.leaving');
+  if (diskHangs) return t('shop.workstation.diskHangs');
   if (cutOff && reachable) return t(self ? 'shop.workstation.waits' : 'shop.workstation.reachable');
   if (!self && !reachable) return t('shop.workstation.silent');
   const counted = { count: lag ?? 0, number: number(lag ?? 0) };

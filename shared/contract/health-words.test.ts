@@ -13,7 +13,7 @@ const members = fc
   .map((list) =>
     list.map(({ voter, reachable }, at): Member => ({
       ...{ id: String(at), name: NAMES[at] ?? '', self: at === 0, voter, leader: false, reachable },
-      ...{ http: null, link: null, lag: null, pinned: false, leaving: false },
+      ...{ http: null, link: null, lag: null, pinned: false, leaving: false, diskHangs: false },
     })),
   );
 const waitingFor = fc.option(

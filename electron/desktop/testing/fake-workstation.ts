@@ -69,6 +69,7 @@ export function members(...silent: readonly string[]): Member[] {
     lag: 0,
     pinned: false,
     leaving: false,
+    diskHangs: false,
   }));
 }
 

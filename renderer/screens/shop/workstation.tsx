@@ -22,9 +22,9 @@ type WorkstationProps = Readonly<{
 export function Workstation({ member, members, connected, cutOff, lags }: WorkstationProps) {
   const words = useWords();
   const { t } = words;
-  const { name, self, reachable, pinned } = member;
+  const { name, self, reachable, pinned, diskHangs } = member;
   const place = placeOf(member);
-  const state = !connected ? 'unknown' : reachable ? 'reachable' : 'silent';
+  const state = !connected ? 'unknown' : reachable && !diskHangs ? 'reachable' : 'silent';
   const Icon = state === 'reachable' ? MonitorCheck : MonitorX;
   return (
     <article

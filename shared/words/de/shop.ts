@@ -26,6 +26,7 @@ export const shop: Translation<typeof english> = {
     leaving: 'Verlässt die Werkstatt',
     waits: 'Läuft und wartet auf die anderen',
     reachable: 'Erreichbar',
+    diskHangs: 'Festplatte antwortet nicht',
     silent: 'Nicht erreichbar',
     current: 'Auf dem neuesten Stand',
     behind_one: '1 Änderung zurück',

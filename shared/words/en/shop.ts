@@ -25,6 +25,7 @@ export const shop = {
     waits: 'Runs, and waits for the others',
     reachable: 'Reachable',
     silent: 'Cannot be reached',
+    diskHangs: 'Its disk does not answer',
     current: 'Up to date',
     behind_one: '1 change behind',
     behind_other: '{{number}} changes behind',
