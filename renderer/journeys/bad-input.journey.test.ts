@@ -64,7 +64,7 @@ const nozzles = [
 ] as const;
 const copies = [
   ['', /must not be empty/],
-  ['0', /must be at least 1 copies/],
+  ['0', /must be at least 1 copy/],
   ['1.5', /must be a whole number/],
 ] as const;
 const material = [['', /Material must not be empty/]] as const;
@@ -79,7 +79,7 @@ const tags = [
   [Array.from({ length: 21 }, (_, n) => `t${n}`).join(','), /at most 20 tags/],
 ] as const;
 const count = [
-  ['0', /must be at least 1 spools/],
+  ['0', /must be at least 1 spool\./],
   ['501', /must be at most 500 spools/],
 ] as const;
 const twoWays = ['1,000', /can be read in two ways: write 1000 or 1\.0/] as const;

@@ -6,6 +6,8 @@ const between = (unit: string, minimum: number, maximum: number) =>
   whole(unit)
     .min(minimum, `must be at least ${minimum} ${unit}`)
     .max(maximum, `must be at most ${maximum} ${unit}`);
+const count = (one: string, many: string, maximum: number) =>
+  whole(many).min(1, `must be at least 1 ${one}`).max(maximum, `must be at most ${maximum} ${many}`);
 
 /** 100 kg: more than any reel or print; less than what milligrams as a double could blur. */
 export const MAX_MG = 100_000_000;
@@ -20,10 +22,10 @@ export const Nozzle = between('µm', 50, 5_000);
 export const Length = between('mm', 1, 10_000);
 export const Temperature = between('°C', 0, 600);
 export const Price = whole('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too much');
-export const Seconds = between('seconds', 1, 10_000_000);
-export const Copies = between('copies', 1, 10_000);
-export const Spools = between('spools', 1, 500);
-export const Slots = between('slots', 1, 64);
+export const Seconds = count('second', 'seconds', 10_000_000);
+export const Copies = count('copy', 'copies', 10_000);
+export const Spools = count('spool', 'spools', 500);
+export const Slots = count('slot', 'slots', 64);
 export const Priority = z
   .int('must be a whole number')
   .min(-9, 'must be from -9 to 9')

@@ -63,7 +63,7 @@ export const forms: Translation<typeof english> = {
       um: '{{field}} muss mindestens {{least}} µm sein.',
       celsius: '{{field}} muss mindestens {{least}} °C sein.',
       density: '{{field}} muss mindestens {{least}} mg/cm³ sein.',
-      seconds: '{{field}} muss mindestens {{least}} Sekunden sein.',
+      seconds: '{{field}} muss mindestens {{least}} Sekunde sein.',
     },
     most: {
       any: '{{field}}: höchstens {{most}}.',

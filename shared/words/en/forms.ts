@@ -57,14 +57,14 @@ export const forms = {
     },
     least: {
       any: '{{field}} must be at least {{least}}.',
-      copies: '{{field}} must be at least {{least}} copies.',
-      spools: '{{field}} must be at least {{least}} spools.',
-      slots: '{{field}} must be at least {{least}} slots.',
+      copies: '{{field}} must be at least {{least}} copy.',
+      spools: '{{field}} must be at least {{least}} spool.',
+      slots: '{{field}} must be at least {{least}} slot.',
       mm: '{{field}} must be at least {{least}} mm.',
       um: '{{field}} must be at least {{least}} µm.',
       celsius: '{{field}} must be at least {{least}} °C.',
       density: '{{field}} must be at least {{least}} mg/cm³.',
-      seconds: '{{field}} must be at least {{least}} seconds.',
+      seconds: '{{field}} must be at least {{least}} second.',
     },
     most: {
       any: '{{field}} must be at most {{most}}.',
