@@ -48,8 +48,6 @@ export class Whereabouts {
   readonly #unreached = new Map<string, number>();
   /** Has an event of a peer's id when a link with it opens. */
   readonly #linked = new EventTarget();
-  /** Where each peer listened when its link opened. */
-  readonly #linkedAt = new Map<string, Address>();
   /** Somebody had to say where a member is: the others do not find each other either. */
   #introduces = false;
   #bound: Address | null = null;
@@ -112,7 +110,6 @@ export class Whereabouts {
   /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
   connected(peer: string, address: Address): void {
     this.#book.note('connected', peer, address);
-    this.#linkedAt.set(peer, address);
     if (this.#introduces) this.#introduce(peer);
     this.#linked.dispatchEvent(new Event(peer));
     if (!isLoopback(address.host)) void this.#dialBack(peer);
@@ -182,9 +179,10 @@ export class Whereabouts {
   /** Tells a peer where the others are. The log cannot: it reaches only those who have a link with a leader. */
   #introduce(peer: string): void {
     const { links, replica } = this.#options;
-    for (const [member, address] of this.#linkedAt)
-      if (member !== peer && links.connected().has(member))
-        replica.tell(peer, { type: 'introduction', member, address });
+    for (const member of links.connected()) {
+      const [address] = member === peer ? [] : this.#book.by('connected', member);
+      if (address !== undefined) replica.tell(peer, { type: 'introduction', member, address });
+    }
   }
 
   #noteOwn(): readonly Address[] {

@@ -45,13 +45,18 @@ export class PeerBook {
     this.#merged.delete(id);
   }
 
+  /** What one source knows of one member. */
+  by(source: Source, id: NodeId): readonly Address[] {
+    return this.#sources[source].get(id) ?? [];
+  }
+
   /** Each of these members with the addresses to try, likeliest first. */
   peers(ids: readonly NodeId[]): readonly Peer[] {
     return ids.map((id) => ({ id, addresses: this.#merged.get(id) ?? this.#merge(id) }));
   }
 
   #merge(id: NodeId): readonly Address[] {
-    const all = ORDER.flatMap((source) => this.#sources[source].get(id) ?? []);
+    const all = ORDER.flatMap((source) => this.by(source, id));
     const seen = new Set(this.#own);
     const distinct = all.filter((address) => !seen.has(keyOf(address)) && seen.add(keyOf(address)));
     const tried = distinct.slice(0, MAX_TRIED);
