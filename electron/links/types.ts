@@ -1,3 +1,4 @@
+import type { Address } from '../../shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Boot } from './boot.ts';
 
@@ -16,7 +17,7 @@ export type Hello = Readonly<{
   quitting: boolean;
 }>;
 
-export type Address = Readonly<{ host: string; port: number }>;
+export type { Address };
 
 /** Another node and where to try it, likeliest first. */
 export type Peer = Readonly<{ id: NodeId; addresses: readonly Address[] }>;
