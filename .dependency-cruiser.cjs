@@ -57,6 +57,7 @@ const viewer = '^electron/viewer/';
 const address = '^electron/links/(address|types)\\.ts$';
 const flags = '^electron/flags\\.ts$';
 const fileTrouble = '^electron/file-trouble\\.ts$';
+const diskWait = '^electron/disk-wait\\.ts$';
 const beside = '^electron/write-beside\\.ts$';
 const api = '^electron/workstation-interface\\.ts$';
 
@@ -126,7 +127,16 @@ module.exports = {
       certificates,
       cards,
     ]),
-    room('desktop', '^electron/desktop/', [contract, domain, words, viewer, api, beside, fileTrouble]),
+    room('desktop', '^electron/desktop/', [
+      contract,
+      domain,
+      words,
+      viewer,
+      api,
+      beside,
+      diskWait,
+      fileTrouble,
+    ]),
     room('cli', '^electron/cli/', [domain, contract, words, flags, address, beside, fileTrouble]),
     packages('cli', '^electron/cli/', [
       'node_modules/(zod|uqr)/',

@@ -3,11 +3,9 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { messageOf } from '../shared/contract/message-of.ts';
 import { keepCrash } from './crash.ts';
+import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from './disk-wait.ts';
 import type { Address } from './links/types.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
-
-/** How long a stop may take before the process ends all the same. */
-const STOP_MS = 5_000;
 
 /** Where the built console lies beside the built entries, or null. */
 export function consoleDirectory(): string | null {
@@ -38,7 +36,7 @@ export async function runProcess(
     // npm and the terminal may each send the same signal.
     if (ending) return;
     ending = true;
-    setTimeout(() => cutShort(code), STOP_MS).unref();
+    setTimeout(() => (waitsForDisk() ? abandonDisk(say) : process.exit(code)), DISK_WAIT_MS).unref();
     void starting
       .then((running) => running.stop())
       .then(
@@ -72,13 +70,6 @@ export async function runProcess(
   } catch (cause) {
     return die(cause);
   }
-}
-
-/** `process.exit` waits for Node's threads, and one that waits for a disk may never come back. */
-function cutShort(code: number): void {
-  if (!process.getActiveResourcesInfo().some((kind) => kind.startsWith('FSReq'))) process.exit(code);
-  say('printraft: The disk does not answer; this workstation ends without waiting for it.');
-  process.kill(process.pid, 'SIGKILL');
 }
 
 /** A fault in the program: see `crash.ts`. */

@@ -48,3 +48,14 @@ export async function openBeside(place: string): Promise<Beside> {
     },
   };
 }
+
+/** Puts a small file in its place, whole or not at all. Rejects with what the system said. */
+export async function writeBeside(place: string, text: string): Promise<void> {
+  const beside = await openBeside(place);
+  try {
+    await beside.write(text);
+    await beside.keep();
+  } finally {
+    await beside.drop();
+  }
+}

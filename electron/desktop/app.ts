@@ -18,6 +18,7 @@ import { secureSession } from './policy.ts';
 import { followPower, type Sleeper } from './power.ts';
 import { openPresence } from './presence.ts';
 import { profileIn } from './profile.ts';
+import { type Ending, followQuit } from './quit.ts';
 import { createDeskServices } from './desk-services.ts';
 import { followLinks } from './links/follow-links.ts';
 import { HIDDEN } from './login/login.ts';
@@ -68,16 +69,10 @@ export type DesktopOptions = Readonly<{
   ready: () => void;
 }>;
 
-/** How long the workstation may take to stop before the app ends all the same. */
-const STOP_MS = 2_500;
-
 /** What is in the way, in whatever language is asked for. */
 type Telling = (words: Words) => InTheWay;
 
 const NOTHING_IN_THE_WAY: InTheWay = { sentence: '', help: '' };
-
-/** Whether the app is on its way out, so that nothing is opened any more. */
-type Ending = { begun: boolean };
 
 /** Links that macOS hands over, maybe before there is a window to show them in. */
 type Handed = { readonly early: string[]; open: (link: string) => void };
@@ -90,6 +85,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
   const ending: Ending = { begun: false };
   const exit = (code: number) => {
     ending.begun = true;
+    options.logs.flush();
     app.exit(code);
   };
   if (!registerScheme()) {
@@ -291,23 +287,17 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
     if (!links.take(argv) && !argv.includes(HIDDEN)) desk.show();
   });
   app.on('activate', () => desk.show());
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => app.quit());
-  app.on('before-quit', () => {
-    if (ending.begun) return;
-    ending.begun = true;
-    setTimeout(() => app.exit(0), STOP_MS);
-    // What the page keeps (drafts, what waits for its answer) is written a while later otherwise.
-    session.defaultSession.flushStorageData();
-    desk.end();
-  });
-  let stopping = false;
-  app.on('will-quit', (event) => {
-    event.preventDefault();
-    // A terminal and npm each send their signal: the second must not cut off what the first began.
-    if (stopping) return;
-    stopping = true;
-    presence.close();
-    void stopNode().finally(() => app.exit(0));
+  followQuit(ending, {
+    closeWindow: () => {
+      // What the page keeps (drafts, what waits for its answer) is written a while later otherwise.
+      session.defaultSession.flushStorageData();
+      return desk.end();
+    },
+    stop: () => {
+      presence.close();
+      return stopNode().then(options.logs.written);
+    },
+    log,
   });
   options.steer({
     quit: () => app.quit(),

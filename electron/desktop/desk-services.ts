@@ -65,7 +65,7 @@ export function createDeskServices(options: DeskServicesOptions): DeskServices {
       memory: process.memoryUsage(),
       shop: shopOf(options.workstation()),
       crash: lastCrash(directory),
-      log: logs.tail(LAST_LINES),
+      log: await logs.tail(LAST_LINES),
     });
     // A promise in newer Electrons.
     await clipboard.writeText(text);

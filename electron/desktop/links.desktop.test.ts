@@ -64,7 +64,9 @@ it('rubbish is dropped with one line, which tells nothing of it', async () => {
   const line = `A link of ${rubbish.length} characters was dropped`;
   await until('the line', () => Promise.resolve(app.stderr.includes(line)));
   expect(await page.evaluate(() => location.hash)).toBe('');
-  const log = await readFile(join(data, 'desktop', 'logs', 'printraft.log'), 'utf8');
-  expect(log).toContain(line);
+  const log = await until('the line in the log', async () => {
+    const text = await readFile(join(data, 'desktop', 'logs', 'printraft.log'), 'utf8').catch(() => '');
+    return text.includes(line) && text;
+  });
   expect(log + app.stderr).not.toContain('0K3ZQ');
 });

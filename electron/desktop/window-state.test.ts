@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyPlace } from '../testing/place.ts';
-import { MIN_SIZE, placeFor, readWindowState, writeWindowState } from './window-state.ts';
+import { MIN_SIZE, placeFor, readWindowState, windowStateWriter } from './window-state.ts';
 
 const SCREEN = { x: 0, y: 0, width: 1920, height: 1040 };
 const LEFT = { x: -1280, y: 200, width: 1280, height: 984 };
@@ -63,10 +63,11 @@ describe('where the window opens', () => {
 });
 
 describe('the file', () => {
-  it('gives back what was kept', async () => {
+  it('gives back what was kept last', async () => {
     const file = join(await emptyPlace(), 'window.json');
     const state = { ...at(60, 50), maximized: true };
-    writeWindowState(file, state);
+    const write = windowStateWriter(file);
+    await Promise.all([at(1, 2), at(3, 4), state].map(write));
     expect(readWindowState(file)).toEqual(state);
   });
 
@@ -84,7 +85,7 @@ describe('the file', () => {
 
   it('is missed by nobody where it is not there and cannot be written', async () => {
     const file = join(await emptyPlace(), 'no', 'such', 'window.json');
-    writeWindowState(file, at(0, 0));
+    await windowStateWriter(file)(at(0, 0));
     expect(readWindowState(file)).toBeNull();
   });
 });

@@ -1,6 +1,7 @@
 /** Where the window was. Pure but for the two functions that read and write the file. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { z } from 'zod';
+import { writeBeside } from '../write-beside.ts';
 
 /** No desktop has a window that is wider or higher, or further out. */
 const FARTHEST = 32_767;
@@ -51,11 +52,18 @@ export function readWindowState(file: string): WindowState | null {
   }
 }
 
-/** Keeps it. On a disk that takes nothing it is not kept, and nobody needs to hear of that. */
-export function writeWindowState(file: string, state: WindowState): void {
-  try {
-    writeFileSync(file, JSON.stringify(state));
-  } catch {
-    // See above.
-  }
+/**
+ * What keeps it, one write after the other; of those that wait only the newest is made. The last call resolves when
+ * the disk has it. On a disk that takes nothing it is not kept, and nobody needs to hear of that.
+ */
+export function windowStateWriter(file: string): (state: WindowState) => Promise<void> {
+  let newest: WindowState | null = null;
+  let kept = Promise.resolve();
+  return (state) => {
+    newest = state;
+    kept = kept
+      .then(() => (state === newest ? writeBeside(file, JSON.stringify(state)) : undefined))
+      .catch(() => undefined);
+    return kept;
+  };
 }

@@ -8,7 +8,7 @@ import { secureContents } from './policy.ts';
 import type { Breach } from './policy.ts';
 import { TROUBLE_URL, wayOut } from './trouble.ts';
 import type { WayOut } from './trouble.ts';
-import { MIN_SIZE, placeFor, readWindowState, writeWindowState } from './window-state.ts';
+import { MIN_SIZE, placeFor, readWindowState, windowStateWriter } from './window-state.ts';
 
 export type WindowOptions = Readonly<{
   preload: string;
@@ -40,8 +40,8 @@ export type AppWindow = Readonly<{
   askForPlace: (usualName: string) => Promise<string | null>;
   /** Ends the page's process, as it does what no page of ours does; it is loaded anew. */
   punish: () => void;
-  /** Ends it without asking the page, which may be stuck or hold on to itself. */
-  end: () => void;
+  /** Ends it without asking the page, which may be stuck or hold on to itself; resolves when its place is kept. */
+  end: () => Promise<void>;
 }>;
 
 const PAGE = { dark: '#161514', light: '#f3f2ee' } as const;
@@ -141,20 +141,18 @@ export function openWindow(options: WindowOptions): AppWindow {
     else if (wanted !== TROUBLE_URL) options.gaveUp();
   });
 
-  const keepPlace = () => {
-    const bounds = window.getNormalBounds();
-    writeWindowState(options.stateFile, { bounds, maximized: window.isMaximized() });
-  };
+  const writeState = windowStateWriter(options.stateFile);
+  const keepPlace = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
   // Nobody is asked when the power fails: it is kept as soon as a hand that moves it rests.
   let resting: NodeJS.Timeout | undefined;
   const moved = () => {
     clearTimeout(resting);
-    resting = setTimeout(keepPlace, REST_MS);
+    resting = setTimeout(() => void keepPlace(), REST_MS);
   };
   window.on('move', moved);
   window.on('resize', moved);
   window.on('close', (event) => {
-    keepPlace();
+    void keepPlace();
     if (options.isQuitting()) return;
     event.preventDefault();
     // Its first page may be drawn already, and this event on its way.
@@ -172,10 +170,11 @@ export function openWindow(options: WindowOptions): AppWindow {
     showTrouble: () => load(TROUBLE_URL),
     askForPlace: (usualName) => askForPlace(options.words(), window, usualName),
     punish: () => webContents.forcefullyCrashRenderer(),
-    end() {
+    async end() {
       if (window.isDestroyed()) return;
-      keepPlace();
+      const placeKept = keepPlace();
       window.destroy();
+      await placeKept;
     },
   };
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,8 +16,11 @@ const logs = () => join(folder, 'logs');
 const read = (name: string) => readFile(join(logs(), name), 'utf8');
 
 it('each sentence is a line with its time, after those of an earlier start', async () => {
-  createLogFile(logs(), { now }).write('It began.');
-  createLogFile(logs(), { now }).write('It went on,\n  and on.');
+  for (const sentence of ['It began.', 'It went on,\n  and on.']) {
+    const log = createLogFile(logs(), { now });
+    log.write(sentence);
+    await log.written();
+  }
   expect(await read('printraft.log')).toBe(
     '2026-11-28T22:25:24.123Z It began.\n2026-11-28T22:25:24.123Z It went on, · and on.\n',
   );
@@ -25,17 +29,19 @@ it('each sentence is a line with its time, after those of an earlier start', asy
 it('it never takes more room than a few files of bounded size; the newest lines stay', async () => {
   const log = createLogFile(logs(), { now, fileBytes: 1_000, files: 3 });
   for (let n = 0; n < 200; n += 1) log.write(`Line ${n}`);
+  await log.written();
   const names = await readdir(logs());
   expect(names.sort()).toEqual(['printraft.log', 'printraft.log.1', 'printraft.log.2']);
   for (const name of names) expect((await stat(join(logs(), name))).size).toBeLessThanOrEqual(1_000);
-  expect(log.tail(3).map((line) => line.split(' ').at(-1))).toEqual(['197', '198', '199']);
-  expect(log.tail(40)).toHaveLength(40);
+  expect((await log.tail(3)).map((line) => line.split(' ').at(-1))).toEqual(['197', '198', '199']);
+  expect(await log.tail(40)).toHaveLength(40);
 });
 
 it('secrets are not in it, and only its user reads it', async () => {
   const log = createLogFile(logs(), { now });
   const invitation = `PR1-${Array.from({ length: 12 }, () => '0K3ZQ').join('-')}`;
   log.write(`Refused: ${invitation}.`);
+  await log.written();
   expect(await read('printraft.log')).toBe('2026-11-28T22:25:24.123Z Refused: [invitation].\n');
   expect((await stat(join(logs(), 'printraft.log'))).mode & 0o077).toBe(0);
 });
@@ -44,8 +50,28 @@ it('where it cannot be written nothing happens, until it can be', async () => {
   await writeFile(logs(), 'in the way');
   const log = createLogFile(logs(), { now });
   log.write('Lost.');
-  expect(log.tail(5)).toEqual([]);
+  await log.written();
+  expect(await log.tail(5)).toEqual([]);
   await rm(logs());
   log.write('Kept.');
+  await log.written();
   expect(await read('printraft.log')).toMatch(/ Kept\.\n$/);
+});
+
+it('before an end what waits is written at once, and once only', async () => {
+  const log = createLogFile(logs(), { now });
+  log.write('The last.');
+  log.flush();
+  expect(readFileSync(join(logs(), 'printraft.log'), 'utf8')).toMatch(/ The last\.\n$/);
+  await log.written();
+  expect(await log.tail(5)).toHaveLength(1);
+});
+
+it('of more lines than may wait for the disk the newest stay', async () => {
+  const log = createLogFile(logs(), { now });
+  for (let n = 1; n <= 1_500; n += 1) log.write(`Line ${n}`);
+  log.flush();
+  await log.written();
+  const lines = await log.tail(2_000);
+  expect([lines.length, lines.at(-1)?.split(' ').at(-1)]).toEqual([1_000, '1500']);
 });

@@ -1,7 +1,7 @@
 /** What is set for the app on this computer: a file of its own, read at the start, and followed by whoever shows it. */
 import { readFileSync } from 'node:fs';
 import { DesktopSettings, type SettingsChange, USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
-import { openBeside } from '../../write-beside.ts';
+import { writeBeside } from '../../write-beside.ts';
 
 export type Settings = Readonly<{
   now: () => DesktopSettings;
@@ -28,7 +28,7 @@ export function openSettings(file: string): Settings {
       settings = changed(settings, change);
       for (const listener of listeners) listener(settings);
       // One after the other: the newest is what stays.
-      const kept = keeping.then(() => keep(file, settings));
+      const kept = keeping.then(() => writeBeside(file, `${JSON.stringify(settings, null, 2)}\n`));
       keeping = kept.catch(() => undefined);
       return kept;
     },
@@ -44,15 +44,5 @@ function read(file: string): DesktopSettings {
     return DesktopSettings.parse(JSON.parse(readFileSync(file, 'utf8')));
   } catch {
     return USUAL_SETTINGS;
-  }
-}
-
-async function keep(file: string, settings: DesktopSettings): Promise<void> {
-  const beside = await openBeside(file);
-  try {
-    await beside.write(`${JSON.stringify(settings, null, 2)}\n`);
-    await beside.keep();
-  } finally {
-    await beside.drop();
   }
 }

@@ -1,0 +1,50 @@
+/** The app on a disk that neither writes nor fails. */
+import { execFileSync } from 'node:child_process';
+import { mkdir, rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { printerOf } from '../../renderer/testing/pages.ts';
+import { untilAdded } from '../testing/add-printer.ts';
+import { hangingDisk } from '../testing/hanging-disk.ts';
+import { emptyPlace } from '../testing/place.ts';
+import { closeWindow, inMain } from './testing/main-process.ts';
+import { showsConsole, startSolo } from './testing/solo-app.ts';
+
+const SLOW_SYNC = fileURLToPath(new URL('testing/slow-sync.cjs', import.meta.url));
+const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
+
+/** Whoever writes to it waits for ever. */
+async function makeHang(file: string): Promise<void> {
+  await mkdir(dirname(file), { recursive: true });
+  await rm(file, { force: true });
+  execFileSync('mkfifo', [file]);
+}
+
+describe('an app whose disk hangs', () => {
+  it('ends all the same when it is quit, and can be started again', async () => {
+    const [data, disk] = [await emptyPlace(), await hangingDisk()];
+    const { app, url } = await startSolo(data, {
+      ...disk.setting.env,
+      NODE_OPTIONS: `--require ${SLOW_SYNC}`,
+    });
+    await untilAdded(url, 'P-1');
+    disk.hang();
+    app.signal('SIGTERM');
+    expect(await app.ended).toEqual({ code: null, signal: 'SIGKILL' });
+    expect(app.stderr).toContain('The disk does not answer');
+
+    await printerOf(await showsConsole((await startSolo(data)).app), 'P-1').waitFor();
+  });
+
+  it('is not held by a window whose place cannot be kept, nor by a line for its log', async () => {
+    const data = await emptyPlace();
+    const { app, url } = await startSolo(data);
+    await makeHang(join(data, 'desktop', 'window.json'));
+    await makeHang(join(data, 'desktop', 'logs', 'printraft.log'));
+    await closeWindow(app);
+    await inMain(app, `${WINDOW}.webContents.forcefullyCrashRenderer()`);
+    await app.said(/The window's page ended/);
+    await untilAdded(url, 'P-1');
+  });
+});
