@@ -66,6 +66,24 @@ describe('a page that gets lost while it loads', () => {
   });
 });
 
+describe('a page that hangs', () => {
+  it('is loaded anew a while after somebody has clicked it', async () => {
+    const { app } = await startSolo(await emptyPlace());
+    // No debugger is attached before: with one Chromium takes a page that stands for one that was stopped.
+    const hangs = `new Promise((resolve) => {
+      const { webContents } = ${WINDOW};
+      webContents.once('console-message', () => {
+        webContents.once('did-finish-load', () => resolve());
+        webContents.sendInputEvent({ type: 'mouseDown', x: 300, y: 300, button: 'left', clickCount: 1 });
+      });
+      void webContents.executeJavaScript('console.log("from here on"); for (;;);');
+    })`;
+    await inMain(app, hangs);
+    await app.said(/does not answer; it is loaded anew/);
+    await showsConsole(app);
+  });
+});
+
 describe('a window that is closed in the moment in which it would come up', () => {
   it('stays closed', async () => {
     const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${CLOSED_EARLY}` });

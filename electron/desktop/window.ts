@@ -52,6 +52,9 @@ const PAGE = { dark: '#161514', light: '#f3f2ee' } as const;
  */
 const LOAD_MS = [12_000, 12_000, 24_000, 48_000] as const;
 
+/** Chromium calls a page unresponsive some 15 s after a click, and now and then when the computer wakes: it has so long to answer. */
+const HUNG_MS = 5_000;
+
 /** How long it lies still before its place is kept. */
 const REST_MS = 300;
 
@@ -140,6 +143,17 @@ export function openWindow(options: WindowOptions): AppWindow {
     // The page of troubles has no script that could end it: what does would do so again and again.
     else if (wanted !== TROUBLE_URL) options.gaveUp();
   });
+
+  let hung: NodeJS.Timeout | undefined;
+  const isNotHung = () => clearTimeout(hung);
+  webContents.on('unresponsive', () => {
+    isNotHung();
+    hung = setTimeout(() => {
+      options.log("The window's page does not answer; it is loaded anew.");
+      webContents.forcefullyCrashRenderer();
+    }, HUNG_MS);
+  });
+  webContents.on('responsive', isNotHung).on('render-process-gone', isNotHung).on('destroyed', isNotHung);
 
   const writeState = windowStateWriter(options.stateFile);
   const keepPlace = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
