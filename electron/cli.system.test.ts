@@ -68,7 +68,7 @@ describe('plain commands', () => {
     const status = await said(1, 'status');
     expect(status).toMatchObject({ code: 0, stderr: '' });
     expect(status.stdout).toContain(
-      `3 of 3 workstations alive, led by ${shop.id(leader)}. Changes can be made.`,
+      `3 of 3 workstations alive, led by Workstation ${leader}. Changes can be made.`,
     );
     expect((await said(2, 'leader')).stdout).toBe(
       `The leader is ${shop.id(leader)} on ${addressOf(leader)}.\n`,

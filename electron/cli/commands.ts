@@ -64,6 +64,9 @@ const moving = (word: string, summary: string, status: string): Command => ({
   run: (shop, input) => setStatus(shop, input.text('ID'), status),
 });
 
+/** The original system has no such call. */
+const known = (shop: Shop) => shop.membership().catch(() => null);
+
 export const COMMANDS: readonly Command[] = [
   {
     ...plain,
@@ -71,9 +74,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'How the shop is: its workstations, and which of them leads.',
     run: async (shop) => {
       const status = await shop.status();
-      // The original system has no such call.
-      const now = await shop.membership().catch(() => null);
-      return { json: status, text: tellStatus(status, now?.mode === 'readingOnly') };
+      return { json: status, text: tellStatus(status, await known(shop)) };
     },
   },
   {
@@ -91,7 +92,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'All workstations of the shop.',
     run: async (shop) => {
       const answer = await shop.peers();
-      return { json: answer, text: tellPeers(answer.peers) };
+      return { json: answer, text: tellPeers(answer.peers, await known(shop)) };
     },
   },
   {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Member } from '../../shared/contract/health.ts';
 import { tellJobs, tellStatus } from './tell.ts';
 
 const at = (port: number) => ({ host: '127.0.0.1', port });
@@ -39,6 +40,38 @@ describe('the status', () => {
     expect(tellStatus({ success: true, leader: null, peers: [{ ...at(5100), status: 'alive' }] })).toMatch(
       /^1 of 1 workstation alive\. No leader found: the shop is reading only/,
     );
+  });
+
+  describe('of a shop on a LAN, where all have the same address for HTTP', () => {
+    const peers = Array.from({ length: 3 }, () => ({ ...at(5100), status: 'alive' }) as const);
+    const member = (name: string, fields: Partial<Member> = {}): Member => ({
+      ...{ id: name.toLowerCase(), name, self: false, voter: true, leader: false, reachable: true },
+      ...{ http: at(5100), link: null, lag: 0, pinned: false, leaving: false, diskHangs: false, ...fields },
+    });
+
+    it('names them, and one of them as the leader', () => {
+      const members = [member('Office'), member('Laser', { leader: true }), member('CNC')];
+      const status = { success: true, leader: { ...at(5100), node_id: 'laser' }, peers } as const;
+      expect(tellStatus(status, { mode: 'well', members, waitingFor: null })).toBe(
+        [
+          '3 of 3 workstations alive, led by Laser. Changes can be made.',
+          '',
+          'WORKSTATION  STATUS',
+          'Office       alive',
+          'Laser        alive, leader',
+          'CNC          alive',
+          '',
+        ].join('\n'),
+      );
+    });
+
+    it('does not wait for most of them where most are there', () => {
+      const members = [member('Office'), member('Laser', { reachable: false }), member('CNC')];
+      const known = { mode: 'readingOnly', members, waitingFor: null } as const;
+      expect(tellStatus({ success: true, leader: null, peers }, known)).toMatch(
+        /^2 of 3 workstations alive\. No leader found from here; if that lasts, check the network\./,
+      );
+    });
   });
 
   it('says that there is no shop', () => {

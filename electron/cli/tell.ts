@@ -1,5 +1,6 @@
 /** What the shop answered, as text for people. Pure. */
 import { formatAddress } from '../../shared/contract/address.ts';
+import type { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
 import type {
   FilamentRow,
   JobRow,
@@ -60,30 +61,55 @@ export function tellLeader(leader: Leader): string {
   return `The leader is ${visible(leader.node_id)} on ${visible(formatAddress(leader))}.\n`;
 }
 
-export function tellPeers(peers: readonly Peer[], leader: Leader | null = null): string {
-  if (peers.length === 0) return 'No workstations found: this one belongs to no shop yet.\n';
-  const isLeader = (peer: Peer) => leader !== null && formatAddress(leader) === formatAddress(peer);
+/** What a PrintRaft tells of its shop beyond what the original system does. */
+type Known = Pick<MembershipAnswer, 'mode' | 'members' | 'waitingFor'>;
+type Row = Readonly<{ name: string; alive: boolean; leads: boolean }>;
+
+/** By name where there are names: on a LAN every workstation has the same address for HTTP, on its own loopback. */
+function rowsOf(peers: readonly Peer[], leader: Leader | null, known: Known | null): readonly Row[] {
+  if (known !== null)
+    return known.members.map(({ name, reachable, leader }) => ({ name, alive: reachable, leads: leader }));
+  return peers.map((peer) => ({
+    name: formatAddress(peer),
+    alive: peer.status === 'alive',
+    leads: leader !== null && formatAddress(leader) === formatAddress(peer),
+  }));
+}
+
+function tellRows(rows: readonly Row[]): string {
+  if (rows.length === 0) return 'No workstations found: this one belongs to no shop yet.\n';
   return table(
     [
-      { title: 'WORKSTATION', cell: formatAddress },
-      { title: 'STATUS', cell: (peer) => peer.status + (isLeader(peer) ? ', leader' : '') },
+      { title: 'WORKSTATION', cell: ({ name }) => name },
+      { title: 'STATUS', cell: ({ alive, leads }) => (alive ? 'alive' : 'dead') + (leads ? ', leader' : '') },
     ],
-    peers,
+    rows,
   );
 }
 
-/** @param isReadingOnly having a leader is not enough for changes: a disk may hang */
-export function tellStatus({ leader, peers }: NodeStatusAnswer, isReadingOnly = false): string {
-  if (peers.length === 0) return tellPeers(peers);
-  const alive = peers.filter(({ status }) => status === 'alive').length;
-  const are = `${alive} of ${peers.length} ${peers.length === 1 ? 'workstation' : 'workstations'} alive`;
-  const changes = isReadingOnly ? 'Reading only: the Shop screen says why.' : 'Changes can be made.';
-  const sentence =
-    leader === null
-      ? `${are}. No leader found: the shop is reading only until most of them are back.`
-      : `${are}, led by ${visible(leader.node_id)}. ${changes}`;
-  return `${sentence}\n\n${tellPeers(peers, leader)}`;
+export function tellPeers(peers: readonly Peer[], known: Known | null = null): string {
+  return tellRows(rowsOf(peers, null, known));
 }
+
+export function tellStatus({ leader, peers }: NodeStatusAnswer, known: Known | null = null): string {
+  const rows = rowsOf(peers, leader, known);
+  if (rows.length === 0) return tellRows(rows);
+  const alive = rows.filter((row) => row.alive).length;
+  const are = `${alive} of ${rows.length} ${rows.length === 1 ? 'workstation' : 'workstations'} alive`;
+  const led = known === null ? leader?.node_id : rows.find(({ leads }) => leads)?.name;
+  const sentence = led === undefined ? `. ${whyUnled(known)}` : `, led by ${visible(led)}. ${changes(known)}`;
+  return `${are}${sentence}\n\n${tellRows(rows)}`;
+}
+
+/** Having a leader is not enough for changes: a disk may hang. */
+const changes = (known: Known | null) =>
+  known?.mode === 'readingOnly' ? 'Reading only: the Shop screen says why.' : 'Changes can be made.';
+
+/** Most of them may be in reach, and follow one that is not. */
+const whyUnled = (known: Known | null) =>
+  known?.waitingFor === null
+    ? 'No leader found from here; if that lasts, check the network.'
+    : 'No leader found: the shop is reading only until most of them are back.';
 
 /** Epoch seconds as local time, to the minute; a dash where there is none, or none that a calendar has. */
 export function minute(seconds: number | undefined): string {
