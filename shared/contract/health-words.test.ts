@@ -52,7 +52,7 @@ describe.each(SPOKEN)('how a shop is, in $language', (words) => {
         const named = NAMES.filter((name) => sentence.includes(name));
         const { mode, contradicted } = health;
         if (mode === 'readingOnly' && !contradicted)
-          expect(named).toEqual([...(health.waitingFor?.names ?? [])]);
+          expect(named).toEqual(health.waitingFor?.names ?? missing(health));
         else if (mode === 'readingOnly') expect(named).toEqual(missing(health));
         else if (mode !== 'degraded') expect(named).toEqual([]);
       }),

@@ -155,6 +155,9 @@ function readingOnly(words: Words, health: Health): string {
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
     return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
+  // Most can be reached, and may follow one that cannot from here.
+  if (waitingFor === null && missing(health).length > 0)
+    return words.t('health.outOfReach', { names: words.all(missing(health)) });
   if (waitingFor === null || unhelpful(health).length === 0) return words.t('health.finding');
   return words.t(hasFinding(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
 }

@@ -16,6 +16,7 @@ export const health: Translation<typeof english> = {
   readingOnly: 'Nur lesen',
   waitingFor: 'Nur lesen: wartet auf {{names}}.',
   someOf: '{{number}} von {{names}}',
+  outOfReach: 'Nur lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
   finding: 'Nur lesen: die Arbeitsplätze finden sich gerade wieder.',
   contradicted: 'Nur lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
   forked: 'Nur lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',

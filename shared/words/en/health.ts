@@ -13,6 +13,7 @@ export const health = {
   readingOnly: 'Reading only',
   waitingFor: 'Reading only: waiting for {{names}}.',
   someOf: '{{number}} of {{names}}',
+  outOfReach: 'Reading only: no connection from here to {{names}}. If that lasts, check the network.',
   finding: 'Reading only: the workstations are finding each other again.',
   contradicted: 'Reading only: the workstations hold different records. {{decides}}',
   forked: 'Reading only: this workstation holds changes that the others have lost.',
