@@ -29,6 +29,12 @@ describe('where others can dial this computer', () => {
     expect(own.map(({ host }) => host).slice(0, 3)).toEqual(['192.168.1.5', '10.0.0.7', '172.17.0.1']);
   });
 
+  it('has an address that a card gave itself behind those from a router, and before a bridge', () => {
+    const cards = { docker0: [info('172.17.0.1')], eth0: [info('169.254.9.9')], wlan0: [info('10.0.0.7')] };
+    const own = ownAddresses({ host: '0.0.0.0', port: 1 }, cards);
+    expect(own.map(({ host }) => host)).toEqual(['10.0.0.7', '169.254.9.9', '172.17.0.1']);
+  });
+
   it('has no IPv6 where links listen on IPv4 alone', () => {
     expect(ownAddresses({ host: '0.0.0.0', port: 7101 }, INTERFACES)).toEqual([
       { host: '192.168.1.5', port: 7101 },

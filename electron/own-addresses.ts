@@ -1,7 +1,7 @@
 /** Where this computer can be reached by others, from its network interfaces. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Address } from './links/types.ts';
-import { realFirst } from './network-cards.ts';
+import { likeliestFirst } from './network-cards.ts';
 
 /** As many as a roster keeps of a member. */
 const MAX_ADDRESSES = 8;
@@ -24,7 +24,7 @@ export function isWildcard(host: string): boolean {
  */
 export function ownAddresses(bound: Address, interfaces: Interfaces): readonly Address[] {
   if (!isWildcard(bound.host)) return [bound];
-  const infos = realFirst(interfaces).flatMap(([, infos]) => infos ?? []);
+  const infos = likeliestFirst(interfaces);
   const usable = infos.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
   const order = (family: string) =>
     usable.filter((info) => info.family === family).map(({ address }) => address);

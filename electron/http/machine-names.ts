@@ -1,7 +1,7 @@
 /** Under what addresses and names this machine may be reached over the LAN. */
 import { hostname, networkInterfaces } from 'node:os';
 import type { NetworkInterfaceInfo } from 'node:os';
-import { realFirst } from '../network-cards.ts';
+import { likeliestFirst } from '../network-cards.ts';
 
 export type MachineNames = Readonly<{
   /** Of its network cards, IPv4 first; none that needs a zone, since no URL can name one. */
@@ -19,9 +19,9 @@ export function machineNames(
   interfaces: Interfaces = networkInterfaces(),
   host: string = hostname(),
 ): MachineNames {
-  const cards = realFirst(interfaces)
-    .flatMap(([, infos]) => infos ?? [])
-    .filter(({ address, internal }) => !internal && !/^fe[89ab]/i.test(address));
+  const cards = likeliestFirst(interfaces).filter(
+    ({ address, internal }) => !internal && !/^fe[89ab]/i.test(address),
+  );
   const byFamily = (family: string) =>
     cards.filter((card) => card.family === family).map(({ address }) => address.toLowerCase());
   const own = host.toLowerCase();

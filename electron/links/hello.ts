@@ -98,7 +98,9 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
     // An address that was thought to be another's may be this computer's own: that is no copy.
     const { counter, nonce } = hello.boot;
     const isThis = counter === self.boot.counter && nonce === self.boot.nonce;
-    return refuse('own id', node, "it uses this node's own id", isThis ? 'refused' : 'copy');
+    if (isThis)
+      return refuse('own id', node, 'it is this very workstation, at an address that another has too');
+    return refuse('own id', node, "it uses this node's own id", 'copy');
   }
   if (to !== self.node) return refuse('not addressed to this node', node, `it looked for ${quoted(to)}`);
   if (expected !== null && node !== expected)
