@@ -70,9 +70,7 @@ describe('plain commands', () => {
     expect(status.stdout).toContain(
       `3 of 3 workstations alive, led by Workstation ${leader}. Changes can be made.`,
     );
-    expect((await said(2, 'leader')).stdout).toBe(
-      `The leader is ${shop.id(leader)} on ${addressOf(leader)}.\n`,
-    );
+    expect((await said(2, 'leader')).stdout).toBe(`The leader is Workstation ${leader}.\n`);
     expect((await said(3, 'peers')).stdout.split('\n')).toHaveLength(5);
     const leading = {
       host: '127.0.0.1',
@@ -495,7 +493,9 @@ describe('a shop that fails', () => {
       expect(await said(3, `export ${what} --local`)).toMatchObject({ code: 0, stderr: '' });
     const status = await said(3, 'status');
     expect(status.code).toBe(0);
-    expect(status.stdout).toContain('1 of 3 workstations alive. No leader found');
+    expect(status.stdout).toContain(
+      '1 of 3 workstations alive. No leader found: reading only here, waiting for Workstation 1 or Workstation 2.',
+    );
     await Promise.all([shop.start(1), shop.start(2)]);
     await shop.untilLed();
     expect(await printersOf(3, 'Nobody')).toBe(0);

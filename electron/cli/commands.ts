@@ -83,7 +83,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'The leader; without one the shop is reading only.',
     run: async (shop) => {
       const answer = await shop.leader();
-      return { json: answer, text: tellLeader(answer.leader) };
+      return { json: answer, text: tellLeader(answer.leader, await known(shop)) };
     },
   },
   {

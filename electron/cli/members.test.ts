@@ -4,7 +4,7 @@ import type { Lobby } from '../../shared/contract/membership.ts';
 import { type MembershipAnswer, membershipAnswer } from '../../shared/contract/membership-rest.ts';
 import { inLobby, inShop, invitationCalled, memberCalled, requestOf } from './members.ts';
 import type { Shop } from './shop.ts';
-import { tellJoining, tellLobby, tellMembers } from './tell-members.ts';
+import { tellInvitations, tellJoining, tellLobby, tellMembers, tellReasons } from './tell-members.ts';
 
 const member = (id: string, name: string) => ({
   id,
@@ -76,6 +76,17 @@ describe('for people', () => {
         '',
       ].join('\n'),
     );
+  });
+
+  it('who knows no reasons says where to ask for them', async () => {
+    const members = [member('a', 'Office'), { ...member('b', 'Laser'), leader: true }];
+    expect(tellReasons(await inShop(shopThat({ ...here, members })))).toBe(
+      'This workstation has made no such change since it started.\nLaser leads, and makes such changes now: ask there.\n',
+    );
+  });
+
+  it('an invitation in its last hour does not seem to be over', async () => {
+    expect(tellInvitations(await inShop(shopThat(here)))).toMatch(/Ben +text +1 +<1 +i1/);
   });
 
   it('what is under way says what is to be done', () => {

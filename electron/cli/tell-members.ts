@@ -27,9 +27,12 @@ function stateOf({ self, reachable, leaving, lag, diskHangs }: InShop['members']
   return lag === null || lag === 0 ? 'up to date' : `${lag} behind`;
 }
 
-export function tellReasons({ membership: { reasons } }: InShop): string {
-  if (reasons.length === 0) return 'Nothing has changed since this workstation started.\n';
-  return reasons.map((reason) => `${visible(reason)}\n`).join('');
+/** Only who leads changes who decides, and only it knows why. */
+export function tellReasons({ members, membership: { reasons } }: InShop): string {
+  const own = reasons.length === 0 ? ['This workstation has made no such change since it started.'] : reasons;
+  const leader = members.find(({ leader, self }) => leader && !self);
+  const newer = leader === undefined ? [] : [`${leader.name} leads, and makes such changes now: ask there.`];
+  return [...own, ...newer].map((line) => `${visible(line)}\n`).join('');
 }
 
 export function tellRequests({ membership: { requests } }: InShop): string {
@@ -52,7 +55,7 @@ export function tellInvitations({ membership: { invitations } }: InShop): string
       { title: 'INVITATION', cell: ({ label }) => (label === '' ? '–' : label) },
       { title: 'KIND', cell: ({ kind }) => (kind === 'keyFile' ? 'key file' : 'text') },
       { title: 'LEFT', cell: ({ usesLeft }) => (usesLeft === null ? 'any' : String(usesLeft)), right: true },
-      { title: 'HOURS', cell: ({ leftMs }) => String(Math.floor(leftMs / 3_600_000)), right: true },
+      { title: 'HOURS', cell: ({ leftMs }) => String(Math.floor(leftMs / 3_600_000) || '<1'), right: true },
       { title: 'ID', cell: ({ id }) => id },
     ],
     invitations,

@@ -1,5 +1,7 @@
 /** What the shop answered, as text for people. Pure. */
 import { formatAddress } from '../../shared/contract/address.ts';
+import { awaited } from '../../shared/contract/health-words.ts';
+import { ENGLISH } from '../../shared/words/words.ts';
 import type { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
 import type {
   FilamentRow,
@@ -57,10 +59,6 @@ export function tellJobs(jobs: readonly JobRow[]): string {
   );
 }
 
-export function tellLeader(leader: Leader): string {
-  return `The leader is ${visible(leader.node_id)} on ${visible(formatAddress(leader))}.\n`;
-}
-
 /** What a PrintRaft tells of its shop beyond what the original system does. */
 type Known = Pick<MembershipAnswer, 'mode' | 'members' | 'waitingFor'>;
 type Row = Readonly<{ name: string; alive: boolean; leads: boolean }>;
@@ -87,6 +85,11 @@ function tellRows(rows: readonly Row[]): string {
   );
 }
 
+export function tellLeader(leader: Leader, known: Known | null = null): string {
+  const name = known?.members.find(({ id }) => id === leader.node_id)?.name;
+  return `The leader is ${visible(name ?? `${leader.node_id} on ${formatAddress(leader)}`)}.\n`;
+}
+
 export function tellPeers(peers: readonly Peer[], known: Known | null = null): string {
   return tellRows(rowsOf(peers, null, known));
 }
@@ -105,11 +108,13 @@ export function tellStatus({ leader, peers }: NodeStatusAnswer, known: Known | n
 const changes = (known: Known | null) =>
   known?.mode === 'readingOnly' ? 'Reading only: the Shop screen says why.' : 'Changes can be made.';
 
-/** Most of them may be in reach, and follow one that is not. */
-const whyUnled = (known: Known | null) =>
-  known?.waitingFor === null
-    ? 'No leader found from here; if that lasts, check the network.'
-    : 'No leader found: the shop is reading only until most of them are back.';
+function whyUnled(known: Known | null): string {
+  if (known === null) return 'No leader found: the shop is reading only until most of them are back.';
+  // Most of them may be in reach, and follow one that is not.
+  if (known.waitingFor === null) return 'No leader found from here; if that lasts, check the network.';
+  const names = visible(awaited(ENGLISH, known.waitingFor));
+  return `No leader found: reading only here, waiting for ${names}. If they are on, check the network.`;
+}
 
 /** Epoch seconds as local time, to the minute; a dash where there is none, or none that a calendar has. */
 export function minute(seconds: number | undefined): string {

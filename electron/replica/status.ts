@@ -88,7 +88,7 @@ export const OTHERS_STALLED =
  */
 export function whyNotNow({ reachableVoters, majority }: Reach, leader: NodeId | null): string {
   if (reachableVoters < majority) {
-    return `no majority: only ${reachableVoters} of the shop's workstations can be reached, ${majority} are needed`;
+    return `no majority: only ${reachableVoters} of the workstations that decide can be reached, ${majority} are needed`;
   }
   if (leader === null) return 'no leader found yet; try again in a moment';
   return 'this workstation is still catching up with the others; try again in a moment';
