@@ -49,6 +49,9 @@ describe('a workstation with --lan-http', () => {
     const bearer = { authorization: `Bearer ${token}` };
     const peers = async (headers = {}) => (await callLan(await callable(), 'GET', '/peers', headers)).status;
     expect([await peers(), await peers(bearer)]).toEqual([401, 200]);
+    const metrics = async (headers = {}) =>
+      (await callLan(await callable(), 'GET', '/metrics', headers)).status;
+    expect([await metrics(), await metrics(bearer)]).toEqual([401, 200]);
     for (const name of ['devices.json', 'lan-certificate.json'])
       expect((await stat(join(data, name))).mode & 0o777).toBe(0o600);
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });

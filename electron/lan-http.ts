@@ -63,10 +63,11 @@ export async function openLan(
     build: string;
     certificate: CertificateSource;
     imports: ImportRoom;
+    metrics: () => Promise<string>;
     log: (sentence: string) => void;
   }>,
 ): Promise<OpenLan> {
-  const { workstation, console, build, certificate, imports, log } = options;
+  const { workstation, console, build, certificate, imports, metrics, log } = options;
   const list = () => {
     if (devices instanceof DevicesError) throw devices;
     return devices;
@@ -82,6 +83,7 @@ export async function openLan(
           certificate,
           devices: list(),
           imports,
+          metrics,
           log,
         });
   if (lan !== null) {

@@ -115,11 +115,13 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const { workstation } = residence;
     if (belonging === null) await joinUnattended(residence, directory, options.intent);
     const imports = createRoom();
+    const metrics = () => meters.text(workstation.health());
     const { desk, stop: stopLan } = await openLan(prepared, {
       ...options,
       workstation,
       certificate: ownCertificate(directory),
       imports,
+      metrics,
     });
     undo.push(stopLan);
     const running = {
@@ -137,7 +139,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       build: options.build,
       devices: desk,
       imports,
-      metrics: () => meters.text(workstation.health()),
+      metrics,
       log,
     });
     undo.push(() => server.close());

@@ -18,6 +18,7 @@ import { claimOf, refusalOf, type Site } from './guard.ts';
 import { securityHeaders } from './headers.ts';
 import { type CertificateSource, fingerprintOf, type LanCertificate } from './lan-certificate.ts';
 import { machineNames, type MachineNames } from './machine-names.ts';
+import { registerMetrics } from './metrics.ts';
 import { plainAddress } from './networks.ts';
 import { refuseUnknownMethods } from './methods.ts';
 import { Refused } from './refused.ts';
@@ -41,6 +42,8 @@ export type LanOptions = Readonly<{
   certificate: CertificateSource;
   /** As for loopback's server, and the same. */
   imports: ImportRoom;
+  /** Likewise. */
+  metrics?: () => Promise<string>;
   log: Log;
   /** For tests. */
   names?: () => MachineNames;
@@ -88,6 +91,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   registerDevicePage(app, access);
   registerRest(app, workstation, build);
   const closeEvents = registerV2(app, workstation, build, { log, imports: options.imports });
+  if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerConsole(app, options.consoleDirectory);
   const closeSockets = serveSockets(app.server, judge, workstation, build, log);
   const closeApp = closerOf(app, 'secureConnection');
