@@ -20,7 +20,6 @@ function knowledge(
     commit: 9,
     lastIndex: 9,
     damaged: false,
-    diskStalled: false,
     configuration: { voters: ids, outgoing: [], learners: [] },
   } as unknown as Knowledge['status']['core'];
   return {
@@ -56,6 +55,7 @@ function knowledge(
       settled,
       split,
       forked,
+      stalled: false,
       drops: {},
       waiting: { answer: 0, append: 0, disk: 0 },
       backlogs: new Map(),

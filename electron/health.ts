@@ -75,10 +75,10 @@ export function healthOf(knowledge: Knowledge): Health {
 }
 
 function modeOf(
-  { core, reachableVoters, majority, leaderlessMs, settled, split, forked }: ReplicaStatus,
+  { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled }: ReplicaStatus,
   members: number,
 ): Mode {
-  if (core.diskStalled) return 'readingOnly';
+  if (stalled) return 'readingOnly';
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
   if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
   if (!settled) return 'starting';
@@ -103,7 +103,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
   return [
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
-    ...(status.core.diskStalled ? [{ code: 'diskHangs' } as const] : []),
+    ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
     ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
     // One among several whose clock differs from everybody's has it wrong itself, and is told there.
     ...(other !== undefined && apart.length * 2 >= heard.length
@@ -133,6 +133,6 @@ function memberOf({ self, status, learned, addresses: here }: Knowledge, member:
     pinned,
     leaving: leaving !== null,
     lag: reachable ? lag : null,
-    diskHangs: own ? status.core.diskStalled : reachable && peer?.stalled === true,
+    diskHangs: own ? status.stalled : reachable && peer?.stalled === true,
   };
 }

@@ -99,7 +99,6 @@ function view(configuration: Configuration): CoreView {
     configurationIndex: 7,
     configurationCommitted: true,
     committedInTerm: true,
-    diskStalled: false,
     transferringTo: null,
     damaged: false,
     progress: new Map(members.map((id) => [id, progress()])),

@@ -225,7 +225,6 @@ export function view(server: Server): CoreView {
     lastIndex: log.lastIndex,
     lastTerm: log.lastTerm,
     stable: server.durability.stable,
-    diskStalled: server.durability.stalledTicks >= server.options.stalledDiskTicks,
     configuration: configuration(server),
     configurationIndex: server.configurations.newest.index,
     configurationCommitted: isConfigurationCommitted(server),

@@ -13,21 +13,6 @@ function stalled(): Cluster {
   return cluster;
 }
 
-describe('a disk counts as stalled', () => {
-  it('once something has waited for it for too long, and no more when all is written', () => {
-    const cluster = stalled();
-    const node = cluster.node('n1');
-    cluster.write('n1');
-    cluster.run(stalledDiskTicks - 1);
-    expect(node.view.diskStalled).toBe(false);
-    cluster.run(1);
-    expect(node.view.diskStalled).toBe(true);
-    node.disk.hangs = false;
-    cluster.settle();
-    expect(node.view.diskStalled).toBe(false);
-  });
-});
-
 describe('a leader whose own disk hangs (edge case 32)', () => {
   it('leads on for a while: what the others have on disk is committed without it', () => {
     const cluster = stalled();

@@ -286,8 +286,6 @@ export type CoreView = Readonly<{
   lastTerm: Term;
   /** Everything up to here is on this node's disk. */
   stable: Index;
-  /** Something has waited for that disk for `stalledDiskTicks` or longer. */
-  diskStalled: boolean;
   /** The newest in the log, committed or not. */
   configuration: Configuration;
   /** Of its entry, or of the snapshot that brought it; 0 for the fallback. */

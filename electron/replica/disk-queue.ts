@@ -16,8 +16,8 @@ export function merge(earlier: Append, later: Append): Append {
 export type DiskEvents = Readonly<{
   /** Called with the newest write number that is on disk, with all before it. */
   durable: (write: number) => void;
-  /** How long one write took. */
-  written: (ms: number) => void;
+  /** How long one write took by the clock, and as told by `pass`. */
+  written: (ms: number, waitedMs: number) => void;
   /** Called once; after it nothing is written any more. */
   failed: (cause: unknown) => void;
 }>;
@@ -28,6 +28,8 @@ export class DiskQueue {
   readonly #on: DiskEvents;
   #waiting: Write | null = null;
   #busy: Promise<void> | null = null;
+  /** Ms for which the write under way was waited for, and the one right before it. */
+  #waited = { now: 0, before: 0 };
 
   /** @param now monotonic ms */
   constructor(storage: Pick<Storage, 'append'>, now: () => number, on: DiskEvents) {
@@ -55,6 +57,22 @@ export class DiskQueue {
     return this.#busy !== null;
   }
 
+  /**
+   * For how long the write under way has been waited for, as told by `pass`, or the one that it followed without a pause: a disk
+   * that takes too long for each is not well for a moment in between. 0 where none is under way.
+   *
+   * Not the core's `stalledTicks`, which also count the wait for the write before: a leader may as well hand over then, but to
+   * take no changes would be too much for a disk that is only slow.
+   */
+  get stalledMs(): number {
+    return Math.max(this.#waited.now, this.#waited.before);
+  }
+
+  /** So much time has passed in which this process ran: a clock would blame the disk for a computer that slept. */
+  pass(ms: number): void {
+    if (this.isBusy) this.#waited.now += ms;
+  }
+
   /** Entries that wait for the write under way. */
   get waiting(): number {
     return this.#waiting?.entries.length ?? 0;
@@ -74,10 +92,12 @@ export class DiskQueue {
         this.#waiting = null;
         const begun = this.#now();
         await this.#storage.append(append);
-        this.#on.written(this.#now() - begun);
+        this.#on.written(this.#now() - begun, this.#waited.now);
+        this.#waited = { now: 0, before: this.#waited.now };
         this.#on.durable(write);
       }
       this.#busy = null;
+      this.#waited.before = 0;
     } catch (cause) {
       // #busy stays set: a store whose write failed takes no more (an fsync is never tried again).
       this.#on.failed(cause);

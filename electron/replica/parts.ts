@@ -36,6 +36,8 @@ export type Parts = Readonly<{
   proposals: Proposals;
   comparison: Comparison;
   exchange: StatusExchange;
+  /** Whether the disk hangs. */
+  isStalled: () => boolean;
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
@@ -87,14 +89,14 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     late: (ms) => meters.late(ms),
   });
   const disk = new DiskQueue(storage, now, {
-    written: (ms) => {
+    written: (ms, waitedMs) => {
       meters.written(ms);
-      // By the core's ticks: the clock would blame the disk for a computer that slept.
-      if (driver.view().diskStalled) on.stalled(ms);
+      if (waitedMs >= timing.stalledDisk) on.stalled(ms);
     },
     durable: (write) => driver.input({ type: 'persisted', write }),
     failed,
   });
+  const isStalled = () => disk.stalledMs >= timing.stalledDisk;
   const commit = () => driver.view().commit;
   const knownCommit = new KnownCommit(restored.hardState.commit, commit, () =>
     driver.input({ type: 'writeCommit' }),
@@ -115,8 +117,8 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     clock,
     commit,
     own: () => {
-      const { lastIndex: last, damaged, diskStalled: stalled } = driver.view();
-      return { applied: state.machine.index, last, damaged, forked: comparison.forked, stalled };
+      const { lastIndex: last, damaged } = driver.view();
+      return { applied: state.machine.index, last, damaged, forked: comparison.forked, stalled: isStalled() };
     },
   });
   const outbox = new Outbox({
@@ -126,8 +128,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     now,
     leaderInReach: whole.leaderInReach,
-    mayWrite: () =>
-      !comparison.split && !comparison.forked && !driver.view().diskStalled && !whole.lacksDisks(),
+    mayWrite: () => !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks(),
     hasSession: (session) => state.machine.hasSession(session),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,
@@ -171,6 +172,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     comparison,
     exchange,
+    isStalled,
     now,
     leadership,
     dropped,

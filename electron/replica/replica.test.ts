@@ -349,6 +349,22 @@ describe('a node', () => {
     expect(hangs).toEqual(Array(8).fill(true));
   });
 
+  it('whose disk takes 2 s for each write is slow and no more, though a change may wait for two of them', async () => {
+    const shop = await openShop({}, ['a']);
+    const { storage, running } = shop.node(await shop.ready());
+    storage.writing = () => new Promise((resolve) => setTimeout(resolve, 2_000));
+    const answers = [];
+    const hangs = [];
+    for (let n = 0; n < 20; n++) {
+      answers.push(running.submit(addPrinter(`model ${n}`)));
+      await shop.run(500);
+      hangs.push(running.status().stalled);
+    }
+    storage.writing = () => Promise.resolve();
+    expect(await shop.settled(Promise.all(answers))).toMatchObject(Array(20).fill({ ok: true }));
+    expect(hangs).not.toContain(true);
+  });
+
   it('drops what breaks the protocol, counts it by reason, and goes on', async () => {
     const shop = await openShop();
     const leader = await shop.ready();

@@ -246,6 +246,7 @@ export class Replica {
       settled: this.#leadership.settled,
       split: this.#parts.comparison.split,
       forked: this.#parts.comparison.forked,
+      stalled: this.#parts.isStalled(),
       drops: { ...links.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
         answer: this.#parts.outbox.waiting,
@@ -259,6 +260,7 @@ export class Replica {
   // ---- what happens
 
   #tick(ticks: number): void {
+    this.#parts.disk.pass(ticks * this.#timing.tick);
     this.#sinceBeat += ticks * this.#timing.tick;
     if (this.#sinceBeat >= this.#timing.status) {
       // Ticks that come together may be more than were wanted.
@@ -275,7 +277,7 @@ export class Replica {
   #whyNot(): string {
     const { forked, split } = this.#parts.comparison;
     if (forked) return FORKED;
-    if (this.core.diskStalled) return STALLED;
+    if (this.#parts.isStalled()) return STALLED;
     if (this.#lacksDisks()) return OTHERS_STALLED;
     return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
   }

@@ -11,7 +11,7 @@ export type PeerStatus = Readonly<{
   damaged: boolean;
   /** It cannot follow the leader (`comparison.ts`), and so helps no change to be made. */
   forked: boolean;
-  /** Something has waited for its disk for `timing.stalledDisk`: it helps none either. */
+  /** Its disk takes longer than `timing.stalledDisk` for a write: it helps none either. */
   stalled: boolean;
   /** The newest rules that its program knows. */
   rules: number;
@@ -38,6 +38,8 @@ export type ReplicaStatus = Readonly<{
   split: boolean;
   /** The shop goes on without changes that are committed here (`comparison.ts`). */
   forked: boolean;
+  /** The disk here takes longer than `timing.stalledDisk` for a write. */
+  stalled: boolean;
   drops: Readonly<Record<string, number>>;
   /** Changes that wait here to be answered, to be appended; entries that wait for the disk. */
   waiting: Readonly<{ answer: number; append: number; disk: number }>;
