@@ -98,6 +98,8 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
   // The app's pages load nothing from any network; with this they could not find it either.
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');
   app.commandLine.appendSwitch('disable-background-networking');
+  // The main thread waits for that cache, and so would the workstation, where the disk hangs.
+  app.commandLine.appendSwitch('disable-gpu-shader-disk-cache');
   // Date fields by the language of the page, which is the one that was chosen, and not by the system's.
   app.commandLine.appendSwitch('enable-blink-features', 'LangAttributeAwareFormControlUI');
   if (!app.requestSingleInstanceLock()) {

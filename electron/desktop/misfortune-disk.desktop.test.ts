@@ -1,4 +1,4 @@
-/** The app on a disk that neither writes nor fails. */
+/** The app on a disk that is slow, or neither writes nor fails. */
 import { execFileSync } from 'node:child_process';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -10,6 +10,7 @@ import { hangingDisk } from '../testing/hanging-disk.ts';
 import { emptyPlace } from '../testing/place.ts';
 import { closeWindow, inMain } from './testing/main-process.ts';
 import { showsConsole, startSolo } from './testing/solo-app.ts';
+import { readWindowState } from './window-state.ts';
 
 const SLOW_SYNC = fileURLToPath(new URL('testing/slow-sync.cjs', import.meta.url));
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
@@ -20,6 +21,19 @@ async function makeHang(file: string): Promise<void> {
   await rm(file, { force: true });
   execFileSync('mkfifo', [file]);
 }
+
+describe('an app whose disk is slow', () => {
+  it('keeps the place of its window before it ends', async () => {
+    const data = await emptyPlace();
+    const { app } = await startSolo(data, {
+      PRINTRAFT_SYNC_MS: '150',
+      NODE_OPTIONS: `--require ${SLOW_SYNC}`,
+    });
+    await inMain(app, `void ${WINDOW}.setSize(900, 700)`);
+    expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+    expect(readWindowState(join(data, 'desktop', 'window.json'))?.bounds).toMatchObject({ width: 900 });
+  });
+});
 
 describe('an app whose disk hangs', () => {
   it('ends all the same when it is quit, and can be started again', async () => {

@@ -4,6 +4,8 @@ import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from '../disk-wait.ts';
 
 /** How long the workstation may take to stop, unless it is the disk that it waits for. */
 const STOP_MS = 2_500;
+/** How often it is looked whether the disk has answered. */
+const LOOK_MS = 10;
 
 /** Whether the app is on its way out, so that nothing is opened any more. */
 export type Ending = { begun: boolean };
@@ -26,7 +28,7 @@ export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps
   app.on('before-quit', () => {
     if (ending.begun) return;
     ending.begun = true;
-    setTimeout(() => waitsForDisk() || app.exit(0), STOP_MS);
+    setTimeout(exitBehindDisk, STOP_MS);
     setTimeout(() => (waitsForDisk() ? abandonDisk(log) : app.exit(0)), DISK_WAIT_MS);
     closed = closeWindow();
   });
@@ -36,6 +38,15 @@ export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps
     // A terminal and npm each send their signal: the second must not cut off what the first began.
     if (stopping) return;
     stopping = true;
-    void Promise.all([closed, stop()]).finally(() => app.exit(0));
+    // This event may come from within `closeWindow`, before `closed` is set.
+    void stop()
+      .then(() => closed)
+      .finally(exitBehindDisk);
   });
+}
+
+/** As soon as nothing waits for the disk: while `app.exit` waits for it, no timer fires any more. */
+function exitBehindDisk(): void {
+  if (waitsForDisk()) setTimeout(exitBehindDisk, LOOK_MS);
+  else app.exit(0);
 }

@@ -1,6 +1,6 @@
 /**
  * What the app tells, kept in a few files of bounded size for whoever looks into a fault. Never a reason to fail, nor to
- * wait: what cannot be written is not, and a disk that hangs holds nobody who has something to tell.
+ * wait: what cannot be written is not, and a disk that hangs holds nobody but who calls `flush`.
  */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { appendFile, mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
