@@ -64,8 +64,8 @@ const moving = (word: string, summary: string, status: string): Command => ({
   run: (shop, input) => setStatus(shop, input.text('ID'), status),
 });
 
-/** The original system has no such call. */
-const known = (shop: Shop) => shop.membership().catch(() => null);
+/** The original system does not tell who belongs. */
+const membershipIfAny = (shop: Shop) => shop.membership().catch(() => null);
 
 export const COMMANDS: readonly Command[] = [
   {
@@ -74,7 +74,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'How the shop is: its workstations, and which of them leads.',
     run: async (shop) => {
       const status = await shop.status();
-      return { json: status, text: tellStatus(status, await known(shop)) };
+      return { json: status, text: tellStatus(status, await membershipIfAny(shop)) };
     },
   },
   {
@@ -83,7 +83,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'The leader; without one the shop is reading only.',
     run: async (shop) => {
       const answer = await shop.leader();
-      return { json: answer, text: tellLeader(answer.leader, await known(shop)) };
+      return { json: answer, text: tellLeader(answer.leader, await membershipIfAny(shop)) };
     },
   },
   {
@@ -92,7 +92,7 @@ export const COMMANDS: readonly Command[] = [
     summary: 'All workstations of the shop.',
     run: async (shop) => {
       const answer = await shop.peers();
-      return { json: answer, text: tellPeers(answer.peers, await known(shop)) };
+      return { json: answer, text: tellPeers(answer.peers, await membershipIfAny(shop)) };
     },
   },
   {
