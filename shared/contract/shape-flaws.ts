@@ -10,7 +10,7 @@ type Issue = z.core.$ZodIssue;
 type Texts = typeof en.imports.shape;
 /** `none`: it counts nothing that has a name. */
 type Unit = keyof Texts['units'] | 'none';
-type Bare = Exclude<keyof Texts, 'units' | 'longText' | 'whole' | 'least' | 'most'>;
+type Bare = Exclude<keyof Texts, 'units' | 'one' | 'longText' | 'whole' | 'least' | 'most'>;
 
 /** What is wrong with the kind or size of a value. Those of another program's file are `Bare`. */
 export type ShapeFlaw =
@@ -29,14 +29,17 @@ export function shapeWords({ t }: Words, flaw: ShapeFlaw): string {
         ? t('imports.shape.anyWhole')
         : t('imports.shape.whole', { unit: t(`imports.shape.units.${flaw.unit}`) });
     case 'least':
-    case 'most': {
-      const { kind, bound, unit } = flaw;
-      const told = unit === 'none' ? String(bound) : `${bound} ${t(`imports.shape.units.${unit}`)}`;
-      return t(`imports.shape.${kind}`, { bound: told });
-    }
+    case 'most':
+      return t(`imports.shape.${flaw.kind}`, { bound: amountWords(t, flaw.bound, flaw.unit) });
     default:
       return t(`imports.shape.${flaw.kind}`);
   }
+}
+
+function amountWords(t: Words['t'], amount: number, unit: Unit): string {
+  if (unit === 'none') return String(amount);
+  const hasSingular = unit === 'copies' || unit === 'spools' || unit === 'slots' || unit === 'seconds';
+  return `${amount} ${t(amount === 1 && hasSingular ? `imports.shape.one.${unit}` : `imports.shape.units.${unit}`)}`;
 }
 
 const isMass = (name: string) => name.endsWith('Mg');

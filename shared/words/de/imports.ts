@@ -150,6 +150,7 @@ export const imports: Translation<typeof english> = {
     priority: 'muss von -9 bis 9 gehen',
     early: 'muss 1970 oder später sein',
     late: 'muss vor dem Jahr 2200 liegen',
+    one: { copies: 'Stück', spools: 'Spule', slots: 'Spulenplatz', seconds: 'Sekunde' },
     units: {
       milligrams: 'Milligramm',
       milliseconds: 'Millisekunden',

@@ -149,6 +149,7 @@ export const imports = {
     priority: 'must be from -9 to 9',
     early: 'must be in 1970 or later',
     late: 'must be before the year 2200',
+    one: { copies: 'copy', spools: 'spool', slots: 'slot', seconds: 'second' },
     units: {
       milligrams: 'milligrams',
       milliseconds: 'milliseconds',
