@@ -4,7 +4,7 @@
  */
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
-import { openBeside } from '../../write-beside.ts';
+import { writeBeside } from '../../write-beside.ts';
 import { HIDDEN, type Login } from './login.ts';
 
 const NAME = 'printraft.desktop';
@@ -81,11 +81,5 @@ async function firstOf(files: readonly string[]): Promise<string | null> {
 
 async function write(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
-  const beside = await openBeside(file);
-  try {
-    await beside.write(text);
-    await beside.keep();
-  } finally {
-    await beside.drop();
-  }
+  await writeBeside(file, text);
 }
