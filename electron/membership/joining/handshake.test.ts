@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { signAsAuthority } from './authority-proof.ts';
 import type { Claim } from './candidate.ts';
 import type { Applicant, HostContext, HostInput } from './host.ts';
-import { PART_BYTES } from './protocol.ts';
+import { MAX_PARTS, PART_BYTES } from './protocol.ts';
 import type { RefusalCode } from './refusal.ts';
 import { TestShop } from './testing/shop.ts';
 import { Talk } from './testing/talk.ts';
@@ -182,7 +182,7 @@ describe('what the shop hands over', () => {
   it('is refused where it is more than any shop has', async () => {
     const one = talk(shop.invite());
     const { grant } = await shop.admit(applicantOf(one));
-    const founding = 'x'.repeat(PART_BYTES * 20);
+    const founding = 'x'.repeat(PART_BYTES * MAX_PARTS);
     one.onHost({ type: 'admitted', admission: { ok: true, grant: { ...grant, founding } } });
     expect([one.host.refusal, one.candidate.refusal]).toEqual(['failed', 'failed']);
   });

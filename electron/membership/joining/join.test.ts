@@ -5,8 +5,9 @@ import { createTlsLinks } from '../../links/tls.ts';
 import type { Address } from '../../links/types.ts';
 import { signAsAuthority } from './authority-proof.ts';
 import type { Claim } from './candidate.ts';
-import { Desk } from './desk.ts';
+import { Desk, type DeskPorts } from './desk.ts';
 import { type Join, joinAt } from './join.ts';
+import { MAX_PARTS, PART_BYTES } from './protocol.ts';
 import { TestShop } from './testing/shop.ts';
 
 let shop: TestShop;
@@ -15,14 +16,16 @@ beforeAll(async () => {
 });
 
 /** A member that listens, and lets in whoever the shop lets in. */
-async function member(): Promise<{ desk: Desk; address: Address; asked: Promise<void> }> {
+async function member(
+  admit: DeskPorts['admit'] = (applicant) => shop.admit(applicant, 100),
+): Promise<{ desk: Desk; address: Address; asked: Promise<void> }> {
   let ask: () => void = () => undefined;
   const asked = new Promise<void>((resolve) => (ask = resolve));
   const desk = new Desk({
     shop: () => shop.terms(),
     sign: (transcript) => signAsAuthority(shop.newest.privateKey, transcript),
     verifierOf: (id) => shop.verifiers.get(id) ?? null,
-    admit: (applicant) => shop.admit(applicant, 100),
+    admit,
     changed: () => ask(),
     ended: () => undefined,
     now: () => performance.now(),
@@ -79,6 +82,17 @@ describe('over TLS', () => {
     const { one, saved } = await join(address, shop.invite());
     expect(await one.outcome).toMatchObject({ ok: true, grant: { members: { length: 100 } } });
     expect(saved).toEqual([{ clusterId: shop.clusterId, shop: 'Workshop' }]);
+  });
+
+  it('… also where that is as much as it may be, as after thousands of departures', async () => {
+    const founding = 'x'.repeat(PART_BYTES * (MAX_PARTS - 1));
+    const { address } = await member(async (applicant) => {
+      const { grant } = await shop.admit(applicant);
+      return { ok: true, grant: { ...grant, founding } };
+    });
+    const { one, saved } = await join(address, shop.invite());
+    expect((await one.outcome).ok).toBe(true);
+    expect(saved[0]).toHaveLength(founding.length);
   });
 
   it('digits let it in', async () => {

@@ -28,7 +28,7 @@ export const VERSION = 1;
 export const MAX_AUTHORITIES_CHARS = 12 * 1024;
 /** A grant goes in parts, which together are less than links let wait for a slow peer. */
 export const PART_BYTES = 12 * 1024;
-export const MAX_PARTS = 20;
+export const MAX_PARTS = 320;
 
 /** ms for the other side to say what comes next. */
 export const STEP_MS = 10_000;
@@ -157,7 +157,7 @@ export function read(value: unknown): Read {
   return frame.success ? { ok: true, frame: frame.data } : { ok: false, code: 'malformed' };
 }
 
-/** Null for what is too large to be handed over: a shop is once some 180 workstations have gone from it. */
+/** Null for what is too large to be handed over: a shop is once some 3,000 workstations have gone from it. */
 export function splitGrant(grant: Grant): Part[] | null {
   const bytes = Buffer.from(JSON.stringify(grant), 'utf8');
   const of = Math.ceil(bytes.length / PART_BYTES);
