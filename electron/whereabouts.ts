@@ -31,7 +31,7 @@ export type WhereaboutsOptions = Readonly<{
   /** The roster in force: the log's, or what this node was told when it joined. */
   roster: () => Roster;
   replica: Pick<Replica, 'tell' | 'peers'>;
-  links: Pick<TlsLinks<WireMessage>, 'connected' | 'prefer'>;
+  links: Pick<TlsLinks<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Through the log; rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
   /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
@@ -186,9 +186,13 @@ export class Whereabouts {
   }
 
   #noteOwn(): readonly Address[] {
-    this.#lately = this.own();
-    this.#book.own(this.#lately);
-    return this.#lately;
+    const now = this.own();
+    const lost = this.#lately.filter(({ host }) => !now.some((one) => one.host === host));
+    this.#lately = now;
+    this.#book.own(now);
+    // Where no other is left, nothing is gained, and links outlast a Wi-Fi that is back in a moment.
+    if (now.length > 0) for (const { host } of lost) this.#options.links.addressLost(host);
+    return now;
   }
 
   async #dialBack(peer: string): Promise<void> {

@@ -1,5 +1,6 @@
 /** One TLS socket with frames on it: batching, a bounded backlog, and noticing that nobody is there. */
 import type { TLSSocket } from 'node:tls';
+import { plainHost } from './address.ts';
 import { encodeFrame, FrameDecoder, type FrameFault, FrameReader } from './frames.ts';
 import { MAX_HELLO_BYTES } from './hello.ts';
 
@@ -57,6 +58,7 @@ export class Connection {
   #maxFrameBytes: number;
   #timer: NodeJS.Timeout;
   #state: State = 'securing';
+  #openedAt = Infinity;
   #pending: Buffer[] = [];
   #pendingBytes = 0;
   #silent = 0;
@@ -99,11 +101,22 @@ export class Connection {
     return this.backlog === 0 && this.#silent > 0;
   }
 
+  /** Open for so long that whatever the other side had dialled before has come about, or was given up. */
+  get isSettled(): boolean {
+    return performance.now() - this.#openedAt > this.#limits.helloMs;
+  }
+
+  /** The address of this computer that it is on; empty while it has none. */
+  get localHost(): string {
+    return plainHost(this.#socket.localAddress);
+  }
+
   /** No hello is awaited, or it came: from now on every frame is a message, of that size at most. */
   introduced(maxFrameBytes = this.#limits.maxFrameBytes): void {
     if (this.#useless()) return;
     clearTimeout(this.#timer);
     this.#state = 'open';
+    this.#openedAt = performance.now();
     this.#maxFrameBytes = maxFrameBytes;
   }
 

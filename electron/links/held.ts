@@ -44,6 +44,11 @@ export class HeldConnections {
     this.#leaving.delete(connection);
   }
 
+  /** Closes those on that address of this computer. */
+  closeOn(host: string): void {
+    for (const connection of [...this.#all]) if (connection.localHost === host) connection.close();
+  }
+
   closeAll(): void {
     for (const connection of [...this.#all]) connection.close();
   }

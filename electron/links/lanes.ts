@@ -36,8 +36,10 @@ export function linkLane(
       for (const other of others) other.close();
       boots.set(connection, boot);
       if (dialled !== null) dialer.prefer(node, dialled);
-      // A peer that dials again lost its end of the connection before.
+      // Nobody dials who has a link. So the peer lost its end of the one before, unless both have dialled at once.
       peers.get(node, direction)?.close();
+      const ours = peers.get(node, 'dialled');
+      if (ours?.isSettled === true) ours.close();
       if (peers.add(node, direction, connection)) up(node, hello, host);
     },
     hears: () => true,

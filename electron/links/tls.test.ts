@@ -426,6 +426,47 @@ describe('a connection over TLS', () => {
     expect(accepted.length).toBe(1);
   });
 
+  it('that was dialled long ago gives way when the peer dials: it has lost its end', async () => {
+    const accepted: Stranger[] = [];
+    const net = newNet();
+    const identity = await net.shop.identityOf('b');
+    const server = createServer((socket) => {
+      const peer = new Stranger(secureAccepted(socket, credentialsOf(identity), [LINK_PROTOCOL]));
+      accepted.push(peer);
+      void peer.firstFrame().then(() => peer.hello('b', 'a'));
+    });
+    servers.push(server);
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    const { port } = server.address() as AddressInfo;
+    const peers = () => [{ id: 'b', addresses: [{ host: '127.0.0.1', port }] }];
+    const timing = { hello: 1_000, ping: 60_000 };
+    const node = await net.start('a', {}, { peers, timing });
+    await node.untilConnected('b');
+    const longAgo = performance.now();
+    await expect.poll(() => performance.now() - longAgo, { timeout: 5_000 }).toBeGreaterThan(timing.hello);
+
+    const anew = (await Stranger.at(net.addresses.get('a')!, identity)).hello('b', 'a');
+    await anew.firstFrame();
+
+    // "a" is the smaller id, and would go on sending on what it dialled.
+    node.links.send('b', { type: 'over the new one' });
+    await expect.poll(() => anew.frames).toContainEqual({ type: 'over the new one' });
+    await accepted.at(-1)?.closed;
+    expect(node.told.map(({ type }) => type)).toEqual(['up', 'down', 'up']);
+  });
+
+  it('is given up with the address of this computer that it is on, and with no other', async () => {
+    const net = newNet();
+    const node = await net.start('a', {}, { peers: () => [] });
+    const peer = (await Stranger.at(net.addresses.get('a')!, await net.shop.identityOf('b'))).hello('b', 'a');
+    await peer.firstFrame();
+    node.links.addressLost('10.77.0.1');
+    expect([...node.links.connected()]).toEqual(['b']);
+    node.links.addressLost('127.0.0.1');
+    expect([...node.links.connected()]).toEqual([]);
+    await peer.closed;
+  });
+
   it('that both sides have no use for is closed by whoever dialled it', async () => {
     const accepted: Stranger[] = [];
     const net = newNet();

@@ -45,6 +45,8 @@ export type TlsLinks<M> = Links<M> &
     setIdentity: (identity: LinkIdentity) => void;
     /** The next attempt to dial that peer is at this one of its addresses. */
     prefer: (peer: NodeId, address: Address) => void;
+    /** This computer has that address no more. TCP would not tell: what is connected on it is closed, and dialled anew. */
+    addressLost: (host: string) => void;
   }>;
 
 /**
@@ -187,6 +189,10 @@ class SecureLinks<M> implements TlsLinks<M> {
 
   prefer(peer: NodeId, address: Address): void {
     this.#dialer.prefer(peer, address);
+  }
+
+  addressLost(host: string): void {
+    this.#held.closeOn(host);
   }
 
   disconnect(peer: NodeId, code: RefusalCode): void {

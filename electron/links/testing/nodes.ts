@@ -1,6 +1,6 @@
 /** Nodes that remember what their links told them, over either kind of link. */
 import { createMemoryNetwork } from '../memory.ts';
-import { createTlsLinks, type TlsLinksOptions } from '../tls.ts';
+import { createTlsLinks, type TlsLinks, type TlsLinksOptions } from '../tls.ts';
 import type { Address, Hello, Links, Peer } from '../types.ts';
 import { TestShop } from './shop.ts';
 
@@ -34,14 +34,14 @@ export type Told =
   | Readonly<{ type: 'message'; from: string; message: Note }>;
 
 /** Links and everything they told, in order. */
-export class TestNode {
-  readonly links: Links<Note>;
+export class TestNode<L extends Links<Note> = Links<Note>> {
+  readonly links: L;
   readonly told: Told[] = [];
   /** The messages among it. */
   readonly messages: Note[] = [];
   readonly #waiting = new Set<() => void>();
 
-  constructor(links: Links<Note>) {
+  constructor(links: L) {
     this.links = links;
   }
 
@@ -84,19 +84,20 @@ export class TestNode {
 }
 
 /** Nodes that know each other. A node created again under its id takes over its address. */
-export type TestNet = Readonly<{
+export type TestNet<L extends Links<Note> = Links<Note>> = Readonly<{
   start: (
     node: string,
     hello?: Partial<Hello>,
     options?: Partial<TlsLinksOptions<Note>>,
-  ) => Promise<TestNode>;
+  ) => Promise<TestNode<L>>;
   stop: () => Promise<void>;
 }>;
 
 /** Strangers by the hundred come from this one computer. */
 const UNLIMITED = { burst: 1_000_000, perSecond: 1_000_000 };
 
-export type TlsNet = TestNet & Readonly<{ addresses: ReadonlyMap<string, Address>; shop: TestShop }>;
+export type TlsNet = TestNet<TlsLinks<Note>> &
+  Readonly<{ addresses: ReadonlyMap<string, Address>; shop: TestShop }>;
 
 export function tlsNet(): TlsNet {
   const addresses = new Map<string, Address>();
