@@ -189,9 +189,10 @@ describe('learners', () => {
       expect(cluster.node('n4').machine.commands).toHaveLength(40);
       return sent.size;
     };
-    // A change, and that it counts: once a tick, and once in five.
+    // Each change, and that it counts.
     expect(sentIn40Ticks(5)).toBe(80);
-    expect(sentIn40Ticks(25)).toBe(16);
+    // The first one likewise; then one message in five ticks.
+    expect(sentIn40Ticks(25)).toBe(2 + 7);
   });
 
   it('are sent at once what they wait for themselves, changes and reads', () => {

@@ -32,7 +32,7 @@ export type PeerProgress = {
   patient: boolean;
   /** It said that it has more to apply than it should hold. */
   behind: boolean;
-  /** How often something was sent to it since learners last got what they lacked. */
+  /** How often something was sent to it since learners last got what they lacked; once more for a learner that was kept waiting for that. */
   turns: number;
   /** Somebody there waits for the entries up to this one, and to hear that they count. */
   awaits: Index;

@@ -22,7 +22,7 @@ type Sent = Map<string, MessageOf<'append'>>;
 /** Whether something happened, or a tick has passed. */
 type When = 'at once' | 'with a tick';
 
-/** How often a learner is sent something from one batch to the next: a change at once, and that it counts. */
+/** How often at most a learner is sent something from one batch to the next: a change at once, and that it counts. */
 const TURNS = 2;
 /** A voter that was sent something so often since the last batch will be sent more soon. */
 const BUSY_TURNS = 6;
@@ -75,6 +75,10 @@ export function replicateTo(
 const isOwedCommit = ({ commit }: Server, { state, toldCommit, next }: PeerProgress) =>
   state === 'replicate' && toldCommit < Math.min(commit, next - 1);
 
+/** Whether there is anything that it was not sent. */
+const isOwed = (server: Server, peer: PeerProgress) =>
+  (peer.state === 'replicate' && peer.next <= server.log.lastIndex) || isOwedCommit(server, peer);
+
 /**
  * While more is under way, or one change follows the other and nobody waits for them there, what comes next brings along what is
  * committed, or the next tick does. Who is removed has no next tick.
@@ -94,12 +98,14 @@ export function replicateRest(server: Server, leading: Leading): void {
   const ticks = Math.min(configuration(server).learners.length / LEARNERS_A_TICK, MAX_BATCH_TICKS);
   if (leading.batchElapsed >= ticks) {
     leading.batchElapsed = 0;
-    for (const peer of leading.peers.values()) peer.turns = 0;
+    for (const [to, peer] of leading.peers) {
+      // Changes keep coming, and each batch says what counts of the one before: a second turn would double the messages.
+      const wasKeptWaiting = hadItsTurns(server, to, peer) && isOwed(server, peer);
+      peer.turns = wasKeptWaiting ? TURNS - 1 : 0;
+    }
   }
-  for (const peer of leading.peers.values()) {
-    const isOwedEntries = peer.state === 'replicate' && peer.next <= server.log.lastIndex;
-    if (isOwedEntries || isOwedCommit(server, peer)) return replicate(server, leading, 'with a tick');
-  }
+  for (const peer of leading.peers.values())
+    if (isOwed(server, peer)) return replicate(server, leading, 'with a tick');
 }
 
 /** Nobody counts on a learner's disk but a leader that votes alone. */
