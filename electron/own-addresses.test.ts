@@ -1,6 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, it } from 'vitest';
-import { isLoopback, ownAddresses } from './own-addresses.ts';
+import { AddressLosses, isLoopback, ownAddresses } from './own-addresses.ts';
 
 const info = (address: string, internal = false): NetworkInterfaceInfo => {
   const rest = { netmask: '', mac: '', internal, cidr: null };
@@ -60,4 +60,25 @@ describe('where others can dial this computer', () => {
     ['0.0.0.0', false],
     ['12.7.0.1', false],
   ])('knows whether only itself can reach %s: %s', (host, is) => expect(isLoopback(host)).toBe(is));
+});
+
+describe('an address is lost', () => {
+  const [CABLE, WIFI] = ['192.168.1.7', '192.168.1.57'];
+  /** What is lost at each look. */
+  const lostWith = (...looks: readonly (readonly string[])[]) => {
+    const losses = new AddressLosses();
+    return looks.map((hosts) => losses.given(hosts.map((host) => ({ host, port: 7100 }))));
+  };
+
+  it('once, when it goes and another one stays', () => {
+    expect(lostWith([CABLE], [CABLE, WIFI], [WIFI], [WIFI])).toEqual([[], [], [CABLE], []]);
+  });
+
+  it('when another one comes, where it was the last', () => {
+    expect(lostWith([CABLE], [], [WIFI])).toEqual([[], [], [CABLE]]);
+  });
+
+  it('not where it was the last, and comes back', () => {
+    expect(lostWith([WIFI], [], [WIFI]).flat()).toEqual([]);
+  });
 });

@@ -31,3 +31,19 @@ export function ownAddresses(bound: Address, interfaces: Interfaces): readonly A
   const hosts = bound.host === '::' ? [...order('IPv4'), ...order('IPv6')] : order('IPv4');
   return [...new Set(hosts)].slice(0, MAX_ADDRESSES).map((host) => ({ host, port: bound.port }));
 }
+
+/** Which of its addresses this computer has lost. */
+export class AddressLosses {
+  #had: readonly Address[] = [];
+
+  /**
+   * The hosts that are lost with these being its addresses now, each told once. None while it has no address at all:
+   * nothing could be dialled anew, and links outlast a Wi-Fi that is back in a moment.
+   */
+  given(now: readonly Address[]): readonly string[] {
+    if (now.length === 0) return [];
+    const lost = this.#had.map(({ host }) => host).filter((host) => !now.some((one) => one.host === host));
+    this.#had = now;
+    return lost;
+  }
+}

@@ -10,7 +10,7 @@ import type { NodeIdentity } from './membership/identity/key-store.ts';
 import { PeerBook } from './membership/peer-book.ts';
 import { memberOf } from './membership/roster/roster.ts';
 import type { Roster, RosterAnswer, RosterCommand } from './membership/roster/types.ts';
-import { isLoopback, ownAddresses } from './own-addresses.ts';
+import { AddressLosses, isLoopback, ownAddresses } from './own-addresses.ts';
 import type { Founding } from './replica/envelope.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
@@ -42,6 +42,7 @@ export class Whereabouts {
   readonly #options: WhereaboutsOptions;
   readonly #node: string;
   readonly #book = new PeerBook();
+  readonly #losses = new AddressLosses();
   /** What members said about reaching this one, newest last. */
   readonly #reached = new Map<string, boolean>();
   /** When each member was last tried in vain. */
@@ -152,7 +153,7 @@ export class Whereabouts {
 
   /** Has the shop know this boot and where it is; again whenever that changed. To be called often; never rejects. */
   async arrive(): Promise<void> {
-    if (this.#arriving || performance.now() - this.#lookedAt < ARRIVE_MS) return;
+    if (performance.now() - this.#lookedAt < ARRIVE_MS) return;
     const { roster, identity, http, submit, ended } = this.#options;
     const known = memberOf(roster(), this.#node);
     if (known === null) return;
@@ -164,7 +165,7 @@ export class Whereabouts {
       known.boot?.counter === boot.counter &&
       known.boot.nonce === boot.nonce &&
       JSON.stringify([known.addresses, known.http]) === JSON.stringify([addresses, http]);
-    if (isKnown) return;
+    if (isKnown || this.#arriving) return;
     this.#arriving = true;
     try {
       const answer = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
@@ -186,13 +187,10 @@ export class Whereabouts {
   }
 
   #noteOwn(): readonly Address[] {
-    const now = this.own();
-    const lost = this.#lately.filter(({ host }) => !now.some((one) => one.host === host));
-    this.#lately = now;
-    this.#book.own(now);
-    // Where no other is left, nothing is gained, and links outlast a Wi-Fi that is back in a moment.
-    if (now.length > 0) for (const { host } of lost) this.#options.links.addressLost(host);
-    return now;
+    this.#lately = this.own();
+    this.#book.own(this.#lately);
+    for (const host of this.#losses.given(this.#lately)) this.#options.links.addressLost(host);
+    return this.#lately;
   }
 
   async #dialBack(peer: string): Promise<void> {
