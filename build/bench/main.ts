@@ -3,8 +3,8 @@
  * process of its own, with TLS between them and every write on the disks of a majority. See docs/performance.md.
  */
 import { cpus, release, totalmem } from 'node:os';
-import { inspect, parseArgs } from 'node:util';
-import { z } from 'zod';
+import { inspect } from 'node:util';
+import { UsageError } from '../../electron/flags.ts';
 import { calm } from './calm.ts';
 import { failover } from './failover.ts';
 import { floor } from './floor/floor.ts';
@@ -14,6 +14,7 @@ import { leaveNothing } from './leave-nothing.ts';
 import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
+import { type Options, readOptions, usage } from './options.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
 import { run } from './run.ts';
@@ -37,46 +38,35 @@ const PARTS: readonly Part[] = [
   soak,
 ];
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    'against-etcd': { type: 'boolean', default: false },
-    rounds: { type: 'string', default: '3' },
-    json: { type: 'boolean', default: false },
-  },
-});
-const rounds = z.coerce.number().int().min(1).max(100).safeParse(values.rounds);
-const unknown = positionals.filter((name) => !PARTS.some((part) => part.name === name));
-if (!rounds.success) fail('--rounds takes a number from 1 to 100.');
-else if (unknown.length > 0)
-  fail(`there is no part ${unknown.join(', ')}; there are ${PARTS.map(({ name }) => name).join(', ')}.`);
-else {
+const say = (text: string) => void process.stdout.write(`${text}\n`);
+
+try {
+  const options = readOptions(process.argv.slice(2), PARTS);
+  if (options === 'help') say(usage(PARTS));
+  else await bench(options);
+} catch (cause) {
+  if (!(cause instanceof UsageError)) throw cause;
+  process.stderr.write(`bench: ${cause.message}\n`);
+  process.exitCode = 1;
+}
+// What was written has to leave first.
+process.stdout.write('', () => process.exit());
+
+async function bench({ parts, asked, json }: Options): Promise<void> {
   leaveNothing();
   const [cpu] = cpus();
   const machine = [
     `${cpus().length} × ${cpu?.model.trim() ?? 'unknown processor'}, ${Math.round(totalmem() / 2 ** 30)} GB`,
-    `${process.platform} ${release()}, Node ${process.version}, ${rounds.data} rounds`,
+    `${process.platform} ${release()}, Node ${process.version}, ${asked.rounds} rounds`,
   ];
-  const asked = { rounds: rounds.data, againstEtcd: values['against-etcd'] };
-  const chosen = PARTS.filter(({ name, onlyByName }) =>
-    positionals.length === 0 ? onlyByName !== true : positionals.includes(name),
-  );
-  const say = (text: string) => void process.stdout.write(`${text}\n`);
-  if (!values.json) say(machine.join('\n'));
+  if (!json) say(machine.join('\n'));
   const results: Result[] = [];
-  for await (const { results: measured, failure } of run(chosen, asked)) {
+  for await (const { results: measured, failure } of run(parts, asked)) {
     results.push(...measured);
-    if (!values.json) say(`\n${tables(measured)}`);
+    if (!json) say(`\n${tables(measured)}`);
     if (failure === undefined) continue;
     process.stderr.write(`bench: ${inspect(failure.cause)}\n`);
     process.exitCode = 1;
   }
-  if (values.json) say(JSON.stringify({ machine, results }, null, 2));
-  // What was written has to leave first.
-  process.stdout.write('', () => process.exit());
-}
-
-function fail(sentence: string): never {
-  process.stderr.write(`bench: ${sentence}\n`);
-  process.exit(1);
+  if (json) say(JSON.stringify({ machine, results }, null, 2));
 }
