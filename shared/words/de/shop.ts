@@ -184,7 +184,7 @@ export const shop: Translation<typeof english> = {
     damagedYes: 'ja: keine Stimme, bis es repariert ist',
     damagedNo: 'nein',
     cluster: 'Cluster',
-    digest: 'Prüfsumme des Zustands',
+    digest: 'Prüfsumme (bis zu 1 s alt)',
     build: 'Stand dieser Seite',
     lately: 'Dieser Arbeitsplatz in den letzten fünf Minuten',
     explained:

@@ -183,7 +183,7 @@ export const shop = {
     damagedYes: 'yes: no votes until repaired',
     damagedNo: 'no',
     cluster: 'Cluster',
-    digest: 'State digest',
+    digest: 'State digest (up to 1 s old)',
     build: 'Build of this page',
     lately: 'This workstation in the last five minutes',
     explained:
