@@ -322,6 +322,20 @@ describe('a connection over TLS', () => {
     return net;
   };
 
+  /** A peer that the test plays: the connections that were dialled to it, and where a node finds it. */
+  async function listening(id: string, identity: LinkIdentity, onAccepted?: (peer: Stranger) => void) {
+    const accepted: Stranger[] = [];
+    const server = createServer((socket) => {
+      const peer = new Stranger(secureAccepted(socket, credentialsOf(identity), [LINK_PROTOCOL]));
+      accepted.push(peer);
+      onAccepted?.(peer);
+    });
+    servers.push(server);
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    const { port } = server.address() as AddressInfo;
+    return { accepted, peers: () => [{ id, addresses: [{ host: '127.0.0.1', port }] }] };
+  }
+
   it('is closed when nothing comes for long, and not before', async () => {
     const net = newNet();
     const options = {
@@ -376,17 +390,8 @@ describe('a connection over TLS', () => {
   });
 
   it('may be there twice, when both dialled at once: told once, used once, and one may go', async () => {
-    const accepted: Stranger[] = [];
     const net = newNet();
-    const identity = await net.shop.identityOf('b');
-    const server = createServer((socket) => {
-      const peer = new Stranger(secureAccepted(socket, credentialsOf(identity), [LINK_PROTOCOL]));
-      accepted.push(peer);
-    });
-    servers.push(server);
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const bound = server.address() as AddressInfo;
-    const peers = () => [{ id: 'b', addresses: [{ host: '127.0.0.1', port: bound.port }] }];
+    const { accepted, peers } = await listening('b', await net.shop.identityOf('b'));
     // No ping comes behind what is looked for, and none of the two is given up before its time.
     const node = await net.start('a', {}, { peers, timing: { hello: 60_000, ping: 60_000 } });
     await expect.poll(() => accepted.length).toBe(1);
@@ -427,18 +432,11 @@ describe('a connection over TLS', () => {
   });
 
   it('that was dialled long ago gives way when the peer dials: it has lost its end', async () => {
-    const accepted: Stranger[] = [];
     const net = newNet();
     const identity = await net.shop.identityOf('b');
-    const server = createServer((socket) => {
-      const peer = new Stranger(secureAccepted(socket, credentialsOf(identity), [LINK_PROTOCOL]));
-      accepted.push(peer);
+    const { accepted, peers } = await listening('b', identity, (peer) => {
       void peer.firstFrame().then(() => peer.hello('b', 'a'));
     });
-    servers.push(server);
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const { port } = server.address() as AddressInfo;
-    const peers = () => [{ id: 'b', addresses: [{ host: '127.0.0.1', port }] }];
     const timing = { hello: 1_000, ping: 60_000 };
     const node = await net.start('a', {}, { peers, timing });
     await node.untilConnected('b');
@@ -468,16 +466,9 @@ describe('a connection over TLS', () => {
   });
 
   it('that both sides have no use for is closed by whoever dialled it', async () => {
-    const accepted: Stranger[] = [];
     const net = newNet();
     const identity = await net.shop.identityOf('a');
-    const server = createServer((socket) => {
-      accepted.push(new Stranger(secureAccepted(socket, credentialsOf(identity), [LINK_PROTOCOL])));
-    });
-    servers.push(server);
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const { port } = server.address() as AddressInfo;
-    const peers = () => [{ id: 'a', addresses: [{ host: '127.0.0.1', port }] }];
+    const { accepted, peers } = await listening('a', identity);
     const node = await net.start('b', {}, { peers, timing: { ping: 40 } });
     await expect.poll(() => accepted.length).toBe(1);
     const dialledByA = (await Stranger.at(net.addresses.get('b')!, identity)).hello('a', 'b');
