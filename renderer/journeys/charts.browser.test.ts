@@ -6,13 +6,19 @@ import { goTo } from '../testing/pages.ts';
 
 const journey = startBrowserJourney([]);
 
-it('the Shop screen draws changes a second, times and memory of the last minutes', async () => {
-  const { consoles, shop } = journey();
-  const page = await consoles.open(1);
+/** Opens the details of that workstation; what is returned finds a metric there by its name. */
+async function metricsOf(workstation: number) {
+  const page = await journey().consoles.open(workstation);
   await goTo(page, 'Shop');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
-  const chartOf = (name: string) => charts.locator('dl > div').filter({ hasText: name }).getByRole('img');
+  return (name: string) => charts.locator('dl > div').filter({ hasText: name });
+}
+
+it('the Shop screen draws changes a second, times and memory of the last minutes', async () => {
+  const { shop } = journey();
+  const metric = await metricsOf(1);
+  const chartOf = (name: string) => metric(name).getByRole('img');
   const peakOf = (name: string) => chartOf(name).getAttribute('aria-label');
   const soon = { timeout: 20_000 };
 
@@ -26,4 +32,22 @@ it('the Shop screen draws changes a second, times and memory of the last minutes
   expect(await peakOf('until they are answered')).toMatch(/\d ms/);
   expect(await peakOf('Memory')).toMatch(/[1-9][\d.]* MB/);
   expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);
+});
+
+it('a chart tells where its axes begin and end, and what its line is', async () => {
+  const metric = await metricsOf(1);
+  expect(await metric('Waiting').locator('.chart span').allTextContents()).toEqual([
+    '10',
+    '0',
+    '5 min ago',
+    'longest queue',
+    'now',
+  ]);
+});
+
+it('the figures of a workstation that has fallen silent are gone within seconds', async () => {
+  const figure = (await metricsOf(3))('Memory').getByRole('definition').first();
+  await expect.poll(() => figure.textContent()).toMatch(/\d MB/);
+  await journey().shop.kill(3);
+  await expect.poll(() => figure.textContent(), { timeout: 10_000 }).toBe('–');
 });

@@ -9,12 +9,13 @@ export type Now = Readonly<{
   get: () => number;
 }>;
 
-export function createNow(clock: () => number = () => Date.now()): Now {
-  let now = clock();
+/** @param everyMs how often it is looked at */
+export function createNow(everyMs = TICK_MS): Now {
+  let now = Date.now();
   let timer: ReturnType<typeof setInterval> | undefined;
   const listeners = new Set<() => void>();
   const look = () => {
-    now = clock();
+    now = Date.now();
     for (const each of listeners) each();
   };
   return {
@@ -22,8 +23,8 @@ export function createNow(clock: () => number = () => Date.now()): Now {
     subscribe(listener) {
       if (listeners.size === 0) {
         // Nobody has looked for as long as nobody listened.
-        now = clock();
-        timer = setInterval(look, TICK_MS);
+        now = Date.now();
+        timer = setInterval(look, everyMs);
       }
       listeners.add(listener);
       return () => {

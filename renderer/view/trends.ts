@@ -58,8 +58,12 @@ export function withHealth(trends: Trends, { mode, details }: Health, at: number
   return { samples: [...samples, ...gap, sample].slice(-STEPS), last: { at, index, clusterId } };
 }
 
+/** For how many whole steps before `now`, in epoch ms, the workstation has told nothing. */
+export const silentSteps = ({ last }: Trends, now: number): number =>
+  last === null ? 0 : Math.max(0, stepOf(now) - stepOf(last.at) - 1);
+
 /** Up to `now`, in epoch ms: it ends in a gap where the workstation has fallen silent. */
-export function seriesOf({ samples, last }: Trends, metric: Metric, now: number): Series {
-  const silence = gapOf(last === null ? 0 : stepOf(now) - stepOf(last.at) - 1);
-  return [...samples.map((sample) => sample?.[metric] ?? null), ...silence].slice(-STEPS);
+export function seriesOf(trends: Trends, metric: Metric, now: number): Series {
+  const told = trends.samples.map((sample) => sample?.[metric] ?? null);
+  return [...told, ...gapOf(silentSteps(trends, now))].slice(-STEPS);
 }

@@ -1,20 +1,20 @@
+import { useSyncExternalStore } from 'react';
 import type { Health, Times } from '../../../shared/contract/health.ts';
-import { useNow } from '../../parts/time.tsx';
 import { useWords } from '../../store/language.ts';
+import { createNow } from '../../store/now.ts';
 import { useTrends } from '../../store/trends.ts';
-import { axisTop, EDGE, mostOf, seriesPath } from '../../view/series.ts';
-import { MEGABYTE, type Metric, seriesOf, STEPS } from '../../view/trends.ts';
+import { MEGABYTE, type Metric, seriesOf, silentSteps, STEP_MS } from '../../view/trends.ts';
+import { Chart } from './chart.tsx';
 
-const SIZE = { width: 300, height: 48 } as const;
-/** No axis ends lower: next to nothing is not to look like a lot. */
-const LEAST_TOP = 10;
-
-const useSeries = (metric: Metric) => seriesOf(useTrends(), metric, useNow());
+/** The lines move on at every step, also when nothing is told. */
+const clock = createNow(STEP_MS);
 
 /** The main metrics of this workstation: how each is now, and was in the last five minutes. */
 export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
   const { t, number, megabytes } = useWords();
-  const rate = useSeries('rate').at(-1) ?? null;
+  const trends = useTrends();
+  const now = useSyncExternalStore(clock.subscribe, clock.get, clock.get);
+  const rate = seriesOf(trends, 'rate', now).at(-1) ?? null;
   const { quickness, waiting } = details;
   const tenths = (value: number) => number(Math.round(value * 10) / 10);
   const ms = (value: number) => t('shop.details.ms', { ms: tenths(value) });
@@ -29,56 +29,26 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
     disk: number(waiting.disk),
     apply: number(waiting.apply),
   });
+  const of = (metric: Metric, figure: string | null) => ({
+    name: t(`shop.details.${metric}`),
+    figure: silentSteps(trends, now) > 0 ? null : figure,
+    series: seriesOf(trends, metric, now),
+  });
   return (
     <section className="charts" aria-label={t('shop.details.lately')}>
-      <p className="muted">{t('shop.details.explained')}</p>
+      <p aria-hidden>{t('shop.details.lately')}</p>
       <dl>
-        <Chart metric="rate" now={rate === null ? '–' : perSecond(rate)} say={perSecond} />
-        <Chart metric="write" now={times(quickness.write)} say={ms} />
-        <Chart metric="disk" now={times(quickness.disk)} say={ms} />
-        <Chart metric="delay" now={ms(quickness.delayMs)} say={ms} />
         <Chart
-          metric="memory"
-          now={megabytes(details.residentBytes)}
-          say={(mb) => megabytes(mb * MEGABYTE)}
+          {...of('rate', rate === null ? null : perSecond(rate))}
+          say={perSecond}
+          sayShortly={(value) => t('shop.details.perSecondShort', { number: number(value) })}
         />
-        <Chart metric="waiting" now={queues} say={number} />
+        <Chart {...of('write', times(quickness.write))} say={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('disk', times(quickness.disk))} say={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('delay', t('shop.details.delayed', { ms: tenths(quickness.delayMs) }))} say={ms} />
+        <Chart {...of('memory', megabytes(details.residentBytes))} say={(mb) => megabytes(mb * MEGABYTE)} />
+        <Chart {...of('waiting', queues)} say={number} legend={t('shop.details.lines.queue')} />
       </dl>
     </section>
-  );
-}
-
-/** @param say puts a value of that metric into words, with its unit */
-function Chart({
-  metric,
-  now,
-  say,
-}: Readonly<{ metric: Metric; now: string; say: (value: number) => string }>) {
-  const { t } = useWords();
-  const series = useSeries(metric);
-  const most = mostOf(series);
-  const top = axisTop(Math.max(LEAST_TOP, most));
-  const name = t(`shop.details.${metric}`);
-  const told = series.some((value) => value !== null)
-    ? t('shop.details.peak', { name, value: say(most) })
-    : t('shop.details.noPeak', { name });
-  const across = (y: number) => `M0 ${y}H${SIZE.width}`;
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>{now}</dd>
-      <dd className="chart">
-        <span aria-hidden>{say(top)}</span>
-        <svg
-          role="img"
-          aria-label={told}
-          viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
-          preserveAspectRatio="none"
-        >
-          <path className="chart-grid" d={across(EDGE) + across(SIZE.height - EDGE)} />
-          <path d={seriesPath(series, { ...SIZE, points: STEPS, most: top })} />
-        </svg>
-      </dd>
-    </div>
   );
 }

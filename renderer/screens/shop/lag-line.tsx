@@ -6,18 +6,22 @@ const SIZE = { width: 88, height: 22 } as const;
 
 /** How far a workstation was behind in the last minute. */
 export function LagLine({ lags }: Readonly<{ lags: Lags }>) {
-  const words = lagHistoryWords(useWords(), lags);
+  const words = useWords();
+  const told = lagHistoryWords(words, lags);
   return (
-    <svg
-      className="lag-line"
-      role="img"
-      aria-label={words}
-      viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
-      {...SIZE}
-    >
-      <title>{words}</title>
-      <path className="lag-ground" d={`M1.5 ${SIZE.height - 1.5}H${SIZE.width - 1.5}`} />
-      <path d={lagPath(lags, SIZE)} />
-    </svg>
+    <div className="lag muted">
+      <svg
+        className="lag-line"
+        role="img"
+        aria-label={told}
+        viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
+        {...SIZE}
+      >
+        <title>{told}</title>
+        <path className="lag-ground" d={`M1.5 ${SIZE.height - 1.5}H${SIZE.width - 1.5}`} />
+        <path d={lagPath(lags, SIZE)} />
+      </svg>
+      <span aria-hidden>{words.t('shop.workstation.lag.legend')}</span>
+    </div>
   );
 }
