@@ -33,8 +33,7 @@ describe.runIf(mayMakeNetworks)('a workstation that loses its cable while its Wi
     expect(await laptop.adds('P-wifi')).toBe(true);
     for (const one of all) {
       const metrics = await one.ask('GET', '/metrics');
-      expect(metrics).toContain('printraft_dropped_total');
-      expect(metrics).not.toMatch(/^printraft_dropped_total\{reason="silent"\} [1-9]/m);
+      expect(metrics).toContain('printraft_dropped_total{reason="silent"} 0\n');
     }
   });
 });

@@ -26,6 +26,8 @@ const shop: Health = {
   },
 };
 
+const guide = readFileSync(fileURLToPath(new URL('../../docs/operations.md', import.meta.url)), 'utf8');
+
 /** The value of a line of the text. */
 const valueOf = (text: string, line: string) => {
   const found = text.split('\n').find((each) => each.startsWith(`${line} `));
@@ -54,6 +56,16 @@ describe('the metrics of a workstation', () => {
     };
     const told = Object.fromEntries(Object.keys(expected).map((line) => [line, valueOf(text, line)]));
     expect(told).toEqual(expected);
+  });
+
+  it('count from zero each reason for a drop that the guide names, so that the first is an increase', async () => {
+    const [, advice = ''] = /^\| `printraft_dropped_total` \|[^|]*\|(.*)$/m.exec(guide) ?? [];
+    const reasons = advice.match(/(?<=`)[a-z][a-z ]*(?=`)/g) ?? [];
+    const text = await new Meters().text(NO_SHOP);
+    expect(reasons).toContain('own snapshot damaged');
+    expect(text.match(/^printraft_dropped_total.*/gm)).toEqual(
+      reasons.map((reason) => `printraft_dropped_total{reason="${reason}"} 0`),
+    );
   });
 
   it('forget who has left', async () => {
@@ -107,7 +119,6 @@ describe('the metrics of a workstation', () => {
   it('are explained, every one, where engineers look', async () => {
     const made = new Meters();
     const names = [...(await made.text(shop)).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name);
-    const guide = readFileSync(fileURLToPath(new URL('../../docs/operations.md', import.meta.url)), 'utf8');
     expect(names.length).toBeGreaterThan(20);
     expect(names.filter((name) => !guide.includes(`\`${String(name)}\``))).toEqual([]);
   });

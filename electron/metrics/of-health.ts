@@ -4,6 +4,28 @@ import { type Health, Mode } from '../../shared/contract/health.ts';
 
 const MS = 1_000;
 
+/**
+ * The reasons for a drop that `docs/operations.md` says to watch. They are told from zero on: a series that begins
+ * at 1 has no `increase()`, and some of these come only once (Prometheus, "Instrumentation: Avoid missing metrics").
+ */
+const WATCHED = [
+  'backlog full',
+  'handshake failed',
+  'no certificate',
+  'too many from one address',
+  'malformed message',
+  'undecodable frame',
+  'silent',
+  'abandoned',
+  'other shop',
+  'other epoch',
+  'other version',
+  'no room for a snapshot',
+  'own snapshot damaged',
+  'snapshot rejected',
+  'not connected',
+];
+
 /** Registers them; call what it returns to bring them up to date. */
 export function gaugesOfHealth(registry: Registry): (health: Health) => void {
   const registers = [registry];
@@ -67,6 +89,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     for (const [queue, depth] of Object.entries(details.waiting)) waiting.set({ queue }, depth);
     // Counted elsewhere.
     dropped.reset();
+    for (const reason of WATCHED) dropped.inc({ reason }, 0);
     for (const [reason, count] of Object.entries(details.drops)) dropped.inc({ reason }, count);
   };
 }
