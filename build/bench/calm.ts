@@ -20,6 +20,8 @@ const AFTERWARDS_MS = 1_500;
 
 export const calm: Part = {
   name: 'calm',
+  minutes: 3,
+  onlyByName: true,
   measure: ({ rounds }) =>
     onLan('elections that a bad network causes', 3, async (shop) => {
       const figures: Figure[] = [];

@@ -21,6 +21,7 @@ const AGAIN_MS = 2;
 
 export const failover: Part = {
   name: 'failover',
+  minutes: 2,
   measure: async (asked) => [...(await struck(asked)), ...(await cutOff(asked.rounds * TIMES_A_ROUND))],
 };
 

@@ -23,6 +23,7 @@ type Both<T> = Readonly<{ ours: T; theirs: T | null }>;
 
 export const growth: Part = {
   name: 'growth',
+  minutes: 4,
   measure: ({ againstEtcd }) =>
     withEtcd(againstEtcd, (etcd) =>
       withClients({}, async (shop, clients) => {

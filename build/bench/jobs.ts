@@ -13,6 +13,8 @@ const called = (finished: number) => `${finished} finished jobs`;
 
 export const jobs: Part = {
   name: 'jobs',
+  minutes: 4,
+  onlyByName: true,
   measure: ({ rounds }) =>
     withJobs(FINISHED, async (large, itsClients) => {
       const figures = await memories(large, itsClients);

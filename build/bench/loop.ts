@@ -19,6 +19,7 @@ const env = () => TIMED;
 
 export const loop: Part = {
   name: 'loop',
+  minutes: 4,
   async measure({ rounds }) {
     const alone: (readonly Figure[])[] = [];
     // The clients take one of two cores: nobody else keeps it from what is due.

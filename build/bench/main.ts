@@ -1,5 +1,5 @@
 /**
- * `npm run bench [-- --against-etcd] [--rounds N] [--json] [PART…]`: how fast a shop of three workstations is, each a
+ * `npm run bench [-- --against-etcd] [--rounds N] [--json] [PART… | all]`: how fast a shop of three workstations is, each a
  * process of its own, with TLS between them and every write on the disks of a majority. See docs/performance.md.
  */
 import { cpus, release, totalmem } from 'node:os';
@@ -14,7 +14,7 @@ import { leaveNothing } from './leave-nothing.ts';
 import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
-import { type Options, readOptions, usage } from './options.ts';
+import { beginning, type Options, readOptions, usage } from './options.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
 import { run } from './run.ts';
@@ -39,6 +39,8 @@ const PARTS: readonly Part[] = [
 ];
 
 const say = (text: string) => void process.stdout.write(`${text}\n`);
+/** Beside the figures, so that what is redirected holds only those. */
+const remark = (text: string) => void process.stderr.write(`${text}\n`);
 
 try {
   const options = readOptions(process.argv.slice(2), PARTS);
@@ -46,7 +48,7 @@ try {
   else await bench(options);
 } catch (cause) {
   if (!(cause instanceof UsageError)) throw cause;
-  process.stderr.write(`bench: ${cause.message}\n`);
+  remark(`bench: ${cause.message}`);
   process.exitCode = 1;
 }
 // What was written has to leave first.
@@ -61,12 +63,14 @@ async function bench({ parts, asked, json }: Options): Promise<void> {
   ];
   if (!json) say(machine.join('\n'));
   const results: Result[] = [];
-  for await (const { results: measured, failure } of run(parts, asked)) {
+  const begins = (part: Part) => remark(`\n${beginning(part, parts)}`);
+  for await (const { results: measured, failure } of run(parts, asked, begins)) {
     results.push(...measured);
     if (!json) say(`\n${tables(measured)}`);
     if (failure === undefined) continue;
-    process.stderr.write(`bench: ${inspect(failure.cause)}\n`);
+    remark(`bench: ${inspect(failure.cause)}`);
     process.exitCode = 1;
   }
   if (json) say(JSON.stringify({ machine, results }, null, 2));
+  if (parts.length < PARTS.length) remark('\nThere are more parts: npm run bench -- --help');
 }

@@ -4,8 +4,8 @@ import { readOptions, usage } from './options.ts';
 import type { Part } from './part.ts';
 
 const measure = () => Promise.resolve([]);
-const quick: Part = { name: 'quick', measure };
-const long: Part = { name: 'long', onlyByName: true, measure };
+const quick: Part = { name: 'quick', minutes: 2, measure };
+const long: Part = { name: 'long', minutes: 30, onlyByName: true, measure };
 const read = (...argv: readonly string[]) => readOptions(argv, [quick, long]);
 
 describe('the benchmark’s command line', () => {
@@ -21,9 +21,13 @@ describe('the benchmark’s command line', () => {
     });
   });
 
+  it('means every part by all', () => {
+    expect(read('all')).toMatchObject({ parts: [quick, long] });
+  });
+
   it('helps, and names all parts', () => {
     expect(read('--help')).toBe('help');
-    expect(usage([quick, long])).toContain('Where none is named: quick.\nOnly by name: long.');
+    expect(usage([quick, long])).toContain('Where none is named: quick (2).\nOnly by name: long (30).');
   });
 
   it.each([

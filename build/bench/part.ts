@@ -49,7 +49,9 @@ export type Asked = Readonly<{ rounds: number; againstEtcd: boolean }>;
 
 export type Part = Readonly<{
   name: string;
-  /** It takes so long that it is not among those that run where none is named. */
+  /** About how long it takes on two cores, with three rounds and beside etcd. */
+  minutes: number;
+  /** It is not among those that run where none is named, which are to take a quarter of an hour at most. */
   onlyByName?: true;
   measure: (asked: Asked) => Promise<readonly Result[]>;
 }>;

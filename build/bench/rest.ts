@@ -12,6 +12,7 @@ const MINUTES = 12;
 /** As it is for the rest of the day; `size` has the first minutes. */
 export const rest: Part = {
   name: 'rest',
+  minutes: 30,
   onlyByName: true,
   async measure() {
     const results: Result[] = [];

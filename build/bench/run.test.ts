@@ -7,14 +7,15 @@ import { tables } from './words.ts';
 const [FIRST, LAST] = [figureOf('a start', 'ms', [700]), figureOf('memory', 'MB', [90])];
 const CAUSE = new Error('The disk is full.');
 const PARTS: readonly Part[] = [
-  { name: 'first', measure: () => Promise.resolve([FIRST]) },
-  { name: 'broken', measure: () => Promise.reject(CAUSE) },
-  { name: 'last', measure: () => Promise.resolve([LAST]) },
+  { name: 'first', minutes: 1, measure: () => Promise.resolve([FIRST]) },
+  { name: 'broken', minutes: 1, measure: () => Promise.reject(CAUSE) },
+  { name: 'last', minutes: 1, measure: () => Promise.resolve([LAST]) },
 ];
 
 async function outcomes(): Promise<readonly Outcome[]> {
   const all: Outcome[] = [];
-  for await (const outcome of run(PARTS, { rounds: 1, againstEtcd: false })) all.push(outcome);
+  for await (const outcome of run(PARTS, { rounds: 1, againstEtcd: false }, () => undefined))
+    all.push(outcome);
   return all;
 }
 

@@ -21,6 +21,8 @@ type Rested = Readonly<{ shop: LanShop; called: string; leader: number; share: n
 
 export const size: Part = {
   name: 'size',
+  minutes: 12,
+  onlyByName: true,
   measure: async () => [
     ...(await rested(1, (one) => writing([one]).then((costs) => [costFigure(one, costs, 0)]))),
     ...(await rested(3, (few) => rested(30, (many) => sideBySide(few, many)))),

@@ -20,6 +20,7 @@ const LOOKED_AT = [
 
 export const soak: Part = {
   name: 'soak',
+  minutes: 60,
   onlyByName: true,
   measure: () => withClients({}, hour),
 };

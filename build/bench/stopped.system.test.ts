@@ -32,6 +32,7 @@ it.runIf(mayMakeNetworks)('leaves no workstation, no network and no file behind'
     folders: (await readdir(temporary)).filter((name) => name.startsWith('printraft-')).length,
   });
   await until('its shop is started', async () => (await workingIn(temporary)).length === 3, 60_000);
+  expect(bench.stderr).toContain('Measuring calm (1 of 1)');
   expect(await there()).toEqual({ workstations: 3, networks: 4, folders: 1 });
 
   await bench.kill('SIGTERM');

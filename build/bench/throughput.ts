@@ -34,6 +34,7 @@ const NAMES: Readonly<Record<Operation, string>> = {
 
 export const throughput: Part = {
   name: 'throughput',
+  minutes: 4,
   measure: ({ rounds, againstEtcd }) =>
     withClients({}, (shop, clients) =>
       withEtcd(againstEtcd, async (etcd) => {

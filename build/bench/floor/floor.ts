@@ -32,6 +32,8 @@ type Writing = (clients: number) => Promise<Loaded>;
 
 export const floor: Part = {
   name: 'floor',
+  minutes: 7,
+  onlyByName: true,
   measure: ({ rounds, againstEtcd }) =>
     withBundled('build/bench/floor/node.ts', (program) =>
       withClients({}, async (shop, clients) => {

@@ -22,6 +22,8 @@ const LOAD = { warmUpMs: 500, ms: 2_000, operation: 'write', clients: CLIENTS } 
 
 export const misfortune: Part = {
   name: 'misfortune',
+  minutes: 13,
+  onlyByName: true,
   measure: async ({ rounds }) => {
     const results: Result[] = [];
     for (const stroke of STROKES) {
