@@ -12,7 +12,7 @@ const WAKING = 5_000;
 
 export const million: Part = {
   name: 'million',
-  minutes: 10,
+  minutes: 7,
   onlyByName: true,
   measure: ({ rounds }) =>
     withEntries(MANY, async (old) => [
