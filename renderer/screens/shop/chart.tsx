@@ -8,7 +8,7 @@ const LEAST_TOP = 10;
 
 const across = (y: number) => `M0 ${y}H${SIZE.width}`;
 
-export type ChartProps = Readonly<{
+type ChartProps = Readonly<{
   name: string;
   /** How it is now; null where that is not known. */
   figure: string | null;
