@@ -32,7 +32,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'vote-forgotten',
-    foundAt: 86,
+    foundAt: 277,
     rule: 'the vote survives a restart (fig. 2)',
     file: 'raft/server.ts',
     find: 'vote: term === hardState.term ? hardState.vote : null,',
@@ -75,7 +75,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'old-term-by-counting',
-    foundAt: 812,
+    foundAt: 530,
     rule: 'entries of earlier terms are not committed by counting (§5.4.2, fig. 8)',
     file: 'raft/commit.ts',
     find: 'if (index <= server.commit || server.log.termAt(index) !== server.term) return false;',
@@ -206,7 +206,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'heals-too-early',
-    foundAt: 363,
+    foundAt: 258,
     rule: 'a damaged log is whole once an entry of the present term is committed and here',
     file: 'raft/damage.ts',
     find: '  if (server.log.termAt(known) !== server.term) return;\n',
@@ -214,6 +214,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'snapshots-mixed',
+    foundAt: 205,
     rule: 'chunks of two senders are never put together',
     file: 'raft/snapshot-receiving.ts',
     find: 'if (receiving !== null && receiving.from === from && receiving.term === term) {',
@@ -221,7 +222,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-votes',
-    foundAt: 133,
+    foundAt: 57,
     rule: 'whoever forgot what it acknowledged does not vote',
     file: 'raft/election.ts',
     find: 'return isDamaged(server) || leaderIsFresh',

@@ -19,7 +19,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'key-applied-twice',
-    foundAt: 3,
     rule: 'the same Idempotency-Key gets the first answer, on whichever workstation',
     file: 'replica/keys.ts',
     find: '    if (first !== undefined) {',
@@ -71,7 +70,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'any-refusal-counts',
-    foundAt: 3,
+    foundAt: 7,
     rule: 'a refusal of one sending says nothing of the others',
     file: 'replica/submissions.ts',
     find: '    if (pending === undefined || !pending.open.delete(attempt)) return;\n',
@@ -97,7 +96,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'silent-voters-dropped',
-    foundAt: 3,
+    foundAt: 9,
     rule: 'the voters never become fewer because some look dead',
     file: 'membership/policy/voters.ts',
     find: 'const substituted = departures.slice(0, candidates.length).map(({ member }) => member);',
@@ -105,7 +104,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-for-ever',
-    foundAt: 27,
+    foundAt: 31,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
     find: '  if (!goes && !isVoteMissing(knowledge, rules)) return null;\n',

@@ -62,6 +62,16 @@ describe('promises wait for the disk', () => {
     expect(lone.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 2 }]);
   });
 
+  it('entries that came one by one and went to the disk together are acknowledged once', () => {
+    const lone = new Lone();
+    const append = { type: 'append', term: 1, commit: 0 } as const;
+    lone.receive('b', { ...append, prevIndex: 0, prevTerm: 0, entries: entries(1, 1) });
+    for (const prevIndex of [1, 2, 3])
+      lone.receive('b', { ...append, prevIndex, prevTerm: 1, entries: entries(prevIndex + 1, 1) });
+    lone.sync();
+    expect(lone.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 4 }]);
+  });
+
   it('even entries that are here already are not acknowledged while their write is under way', () => {
     const lone = new Lone();
     const append = {

@@ -116,7 +116,9 @@ export class Durability {
     const done = this.#pending.filter((pending) => pending.write <= write);
     this.#pending = this.#pending.slice(done.length);
     for (const { lastIndexAfter } of done) this.#stable = Math.max(this.#stable, lastIndexAfter);
-    return done.flatMap(({ held }) => held);
+    const free: Outgoing[] = [];
+    for (const { held } of done) for (const { to, message } of held) keep(free, to, message);
+    return free;
   }
 }
 
