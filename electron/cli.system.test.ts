@@ -489,8 +489,11 @@ describe('a shop that fails', () => {
       expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
     }
     expect(await json(3, add)).toMatchObject([3, { success: false, reason: 'unavailable' }]);
-    for (const what of ['printers', 'everything'])
+    for (const what of ['printers', 'everything']) {
+      expect((await said(3, `export ${what}`)).stderr).toMatch(/[^.]\. With --local it gives what this/);
       expect(await said(3, `export ${what} --local`)).toMatchObject({ code: 0, stderr: '' });
+    }
+    expect((await said(1, 'export printers')).stderr).not.toContain('--local');
     const status = await said(3, 'status');
     expect(status.code).toBe(0);
     expect(status.stdout).toContain(

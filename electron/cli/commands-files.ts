@@ -30,12 +30,22 @@ const exporting = (what: ExportName | 'activity'): Command => ({
   writes: false,
   run: async (shop, input) => {
     const out = input.optionalText('out');
-    const file = () => shop.exported(what, input.has('local') ? 'local' : 'linearizable');
+    const file = () =>
+      input.has('local')
+        ? shop.exported(what, 'local')
+        : shop.exported(what, 'linearizable').catch(offerLocal);
     if (out === undefined) return printed(await file(), what);
     const bytes = await keep(out, file);
     return { json: { success: true, file: out, bytes }, text: `${visible(out)} is written.\n` };
   },
 });
+
+/** A shop that has lost its majority is when the records are wanted most: a workstation that says so itself still has them. */
+function offerLocal(cause: unknown): never {
+  if (!(cause instanceof Failure) || cause.reason !== 'unavailable' || cause.problem === null) throw cause;
+  const offer = 'With --local it gives what this workstation holds, which may lack the newest changes.';
+  throw new Failure('unavailable', `${cause.message.replace(/\.$/, '')}. ${offer}`, { cause });
+}
 
 /** Without the mark: programs that read from a pipe know their encoding, and would take it for a part of a name. */
 function printed(file: string, what: ExportName | 'activity'): Told {

@@ -29,11 +29,11 @@ export function judge<S extends z.ZodType>(
   }
   const refusal = Refused.safeParse(jsonOf(text));
   if (!refusal.success || status < 400) return failed(notPrintRaft(place, refusal.error));
-  const problem = 'error' in refusal.data ? undefined : refusal.data;
+  const beside = 'error' in refusal.data ? {} : { problem: refusal.data };
   const error = 'error' in refusal.data ? refusal.data.error : refusal.data.detail;
-  if (status === 503) return failed(new Failure('unavailable', error));
+  if (status === 503) return failed(new Failure('unavailable', error, beside));
   if (status >= 500) return { kind: 'unsettled', why: error.replace(/\.$/, ''), cause: undefined };
-  return failed(new Failure('refused', error, problem === undefined ? {} : { problem }));
+  return failed(new Failure('refused', error, beside));
 }
 
 /** A text where one of some known ones belongs: so a newer workstation says yes. Another program's answer has another shape. */
