@@ -47,7 +47,8 @@ class World {
       if (this.leader !== null) this.tail.push({ open: session });
       return;
     }
-    for (const write of this.submissions.due(this.now)) this.forwards.push({ session, write, to });
+    for (const write of this.submissions.due(this.now, () => ({ applied: 0, last: 0 })))
+      this.forwards.push({ session, write, to });
   }
 
   /** Messages come in any order, so to a leader of now that was none when they were sent. */

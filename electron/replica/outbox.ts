@@ -9,7 +9,7 @@ import { OwnSession } from './own-session.ts';
 import type { Proposals } from './proposals.ts';
 import { Reads } from './reads.ts';
 import type { Outcome } from './sessions.ts';
-import { type By, Submissions } from './submissions.ts';
+import { type By, type LogSeen, Submissions } from './submissions.ts';
 import { type Forwarded, inMessages, runOf, type WireMessage } from './wire.ts';
 
 export type OutboxOptions = Readonly<{
@@ -25,6 +25,7 @@ export type OutboxOptions = Readonly<{
   mayWrite: () => boolean;
   /** Whether a session is open in the state as applied here. */
   hasSession: (id: string) => boolean;
+  log: () => LogSeen;
   /** Puts the question for a read index to the core. */
   askRead: (ref: number) => void;
   /** Ms between requests to open the session. */
@@ -100,7 +101,7 @@ export class Outbox {
   }
 
   /** Gives up what waited too long, and sends what is due. @param why no leader takes it, in words */
-  tick(why: () => string): void {
+  tick(why: (otherwise?: string) => string): void {
     const now = this.#options.now();
     this.#submissions.expire(now, why);
     this.reads.expire(now, why);
@@ -148,9 +149,9 @@ export class Outbox {
   }
 
   #sendWrites(leader: NodeId, now: number): void {
-    const { id, links, proposals } = this.#options;
+    const { id, links, proposals, log } = this.#options;
     const session = this.#session.id;
-    for (const writes of inMessages(this.#submissions.due(now))) {
+    for (const writes of inMessages(this.#submissions.due(now, log))) {
       if (leader !== id) links.send(leader, { type: 'forward', session, writes: writes.map(shortened) });
       else
         proposals.add(

@@ -121,6 +121,10 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
       return { applied: state.machine.index, last, damaged, forked: comparison.forked, stalled: isStalled() };
     },
   });
+  const ofLeader = () => {
+    const { leader } = driver.view();
+    return leader === null ? undefined : exchange.peers.get(leader);
+  };
   const outbox = new Outbox({
     id,
     boot,
@@ -130,6 +134,11 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     leaderInReach: whole.leaderInReach,
     mayWrite: () => !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks(),
     hasSession: (session) => state.machine.hasSession(session),
+    log: () => ({
+      applied: state.machine.index,
+      // The leader may hold more than it can send.
+      last: Math.max(driver.view().lastIndex, ofLeader()?.last ?? 0),
+    }),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,
     answered: (ms) => meters.answered(ms),

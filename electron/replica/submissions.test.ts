@@ -7,9 +7,10 @@ import { addPrinter } from './testing/workplace.ts';
 
 const command = addPrinter('MK4');
 const why = () => 'no majority';
+const atRest = () => ({ applied: 1, last: 1 });
 const answer = { ok: true, id: 'PR-0001' } as const;
 const attempts = (submissions: Submissions, now: number) =>
-  submissions.due(now).map(({ seq, attempt, low }) => [seq, attempt, low]);
+  submissions.due(now, atRest).map(({ seq, attempt, low }) => [seq, attempt, low]);
 
 describe('the writes under way', () => {
   it('are sent once, again after a second, and at once to another leader', () => {
@@ -20,6 +21,27 @@ describe('the writes under way', () => {
     expect(attempts(submissions, 1_000)).toEqual([[1, 2, 1]]);
     submissions.sendAgain();
     expect(attempts(submissions, 1_001)).toEqual([[1, 3, 1]]);
+  });
+
+  it('are not sent again before all is applied that the log held by then, however it grows', () => {
+    const submissions = new Submissions();
+    const sent = (now: number, applied: number, last: number) =>
+      submissions.due(now, () => ({ applied, last })).length;
+    void submissions.add(command, {}, 0);
+    expect([sent(0, 0, 0), sent(1_000, 5, 20), sent(2_000, 19, 40), sent(2_100, 20, 50)]).toEqual([
+      1, 0, 0, 1,
+    ]);
+    // A log may be cut off, too.
+    expect([sent(3_100, 30, 60), sent(3_200, 30, 30)]).toEqual([0, 1]);
+  });
+
+  it('wait here while enough is sent, and go as soon as that is answered', () => {
+    const commands = Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const);
+    const submissions = new Submissions();
+    for (let n = 0; n < 4; n++) void submissions.add({ type: 'batch', commands }, {}, 0);
+    expect(attempts(submissions, 0).map(([seq]) => seq)).toEqual([1, 2]);
+    submissions.applied(2, { kind: 'answered', answer }, 0);
+    expect(attempts(submissions, 0).map(([seq]) => seq)).toEqual([3]);
   });
 
   it('say with each sending which is the lowest without an answer', async () => {
@@ -39,7 +61,7 @@ describe('the writes under way', () => {
   it('are certainly not applied after 2 s if no sending is open: refused, or never sent', async () => {
     const submissions = new Submissions();
     const write = submissions.add(command, {}, 0);
-    submissions.due(0);
+    submissions.due(0, atRest);
     submissions.refused(1, 1);
     submissions.expire(1_999, why);
     expect(submissions.size).toBe(1);
@@ -50,9 +72,9 @@ describe('the writes under way', () => {
   it('have an unknown outcome after 5 s if one sending is open, however often another was refused', async () => {
     const submissions = new Submissions();
     const write = submissions.add(command, {}, 0);
-    submissions.due(0);
+    submissions.due(0, atRest);
     submissions.sendAgain();
-    submissions.due(1);
+    submissions.due(1, atRest);
     // A doubled word about the second says nothing about the first.
     for (const attempt of [2, 2, 2, 7]) submissions.refused(1, attempt);
     submissions.expire(4_999, why);
@@ -87,9 +109,9 @@ describe('the writes under way', () => {
   it('of a session that ended are unknown where they may have been appended, and go on where not', async () => {
     const submissions = new Submissions();
     const sent = submissions.add(command, {}, 0);
-    submissions.due(0);
+    submissions.due(0, atRest);
     const refused = submissions.add(command, {}, 0);
-    submissions.due(0);
+    submissions.due(0, atRest);
     submissions.refused(2, 1);
     submissions.sessionEnded();
     await expect(sent).rejects.toThrow(OutcomeUnknown);

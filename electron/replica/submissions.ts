@@ -3,6 +3,7 @@
  * whoever leads, sent again to the next leader, and is answered when the entry is applied here: so
  * it is applied once, however often it was sent.
  */
+import type { Index } from '../raft/types.ts';
 import type { LogAnswer, LogInput } from './envelope.ts';
 import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './errors.ts';
 import { renewed } from './renewed.ts';
@@ -13,7 +14,7 @@ import type { Forwarded } from './wire.ts';
 const TAKE_MS = 2_000;
 /** A write that a leader may have taken is given up, outcome unknown, after this time. */
 const OUTCOME_MS = 5_000;
-/** A sending without an effect after this time is repeated: the link may have dropped it. */
+/** A sending that is not in the log after this time is repeated: the link may have dropped it. */
 const RESEND_MS = 1_000;
 
 /**
@@ -21,6 +22,17 @@ const RESEND_MS = 1_000;
  * session are one line of a snapshot, which must not outgrow `MAX_LINE_BYTES` (`storage/snapshot-file.ts`).
  */
 export const MAX_COMMANDS = 16_000;
+
+/**
+ * Of those so many are sent at a time, and a batch that begins among them: what the shop does well within `OUTCOME_MS`, also if
+ * several workstations send as much. The rest waits here, where it can still be refused for certain.
+ */
+export const MAX_SENT = 2_000;
+
+const TOO_MANY = 'too many changes are under way on this workstation; try again';
+
+/** How far the log is applied here, and where it ends as far as this node knows. */
+export type LogSeen = Readonly<{ applied: Index; last: Index }>;
 
 /** Under which key, and in whose name. */
 export type By = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
@@ -30,7 +42,8 @@ type Pending = {
   readonly key: string | undefined;
   readonly operator: string | undefined;
   readonly command: LogInput;
-  /** How many commands were taken in before it. */
+  /** How many commands it has, and how many were taken in before it. */
+  readonly commands: number;
   readonly before: number;
   readonly since: number;
   readonly resolve: (answer: LogAnswer) => void;
@@ -41,6 +54,8 @@ type Pending = {
   readonly open: Set<number>;
   /** When it was last sent to the leader of now; null when it has to be sent. */
   sentAt: number | null;
+  /** Where the log ended `RESEND_MS` after that: unless it was lost, it lies up to there. Null before that time. */
+  within: Index | null;
 };
 
 export class Submissions {
@@ -62,9 +77,10 @@ export class Submissions {
   add(command: LogInput, by: By, now: number): Promise<LogAnswer> {
     const low = this.#low();
     const before = this.#commands;
-    const after = before + (command.type === 'batch' ? command.commands.length : 1);
+    const commands = command.type === 'batch' ? command.commands.length : 1;
+    const after = before + commands;
     if (this.#next - low >= WINDOW || after - (this.#pending.get(low)?.before ?? before) > MAX_COMMANDS) {
-      return Promise.reject(new NotApplied('too many changes are under way on this workstation; try again'));
+      return Promise.reject(new NotApplied(TOO_MANY));
     }
     this.#commands = after;
     return new Promise((resolve, reject) => {
@@ -74,6 +90,7 @@ export class Submissions {
         key: by.key,
         operator: by.operator,
         command,
+        commands,
         before,
         since: now,
         resolve,
@@ -81,6 +98,7 @@ export class Submissions {
         attempts: 0,
         open: new Set(),
         sentAt: null,
+        within: null,
       });
     });
   }
@@ -91,13 +109,17 @@ export class Submissions {
     return this.#next;
   }
 
-  /** The writes to be sent now, at most a window of them; they count as sent. */
-  due(now: number): Forwarded[] {
+  /** The writes to be sent now; they count as sent. @param log asked only where one has waited for long */
+  due(now: number, log: () => LogSeen): Forwarded[] {
     const low = this.#low();
     const writes: Forwarded[] = [];
+    let ahead = 0;
     for (const pending of this.#pending.values()) {
-      if (pending.sentAt !== null && now - pending.sentAt < RESEND_MS) continue;
+      if (ahead >= MAX_SENT) break;
+      ahead += pending.commands;
+      if (pending.sentAt !== null && (now - pending.sentAt < RESEND_MS || !isLost(pending, log()))) continue;
       pending.sentAt = now;
+      pending.within = null;
       pending.attempts++;
       pending.open.add(pending.attempts);
       const { seq, key, operator, command, attempts: attempt } = pending;
@@ -146,12 +168,15 @@ export class Submissions {
     }
   }
 
-  /** Gives up what waited too long. @param reason why no leader takes writes, in words */
-  expire(now: number, reason: () => string): void {
+  /** Gives up what waited too long. @param reason why no leader takes writes, in words; `otherwise` where nothing is amiss */
+  expire(now: number, reason: (otherwise?: string) => string): void {
+    let ahead = 0;
     for (const pending of this.#pending.values()) {
       const waited = now - pending.since;
+      const isHeldBack = ahead >= MAX_SENT;
+      ahead += pending.commands;
       if (pending.open.size === 0 && waited >= TAKE_MS) {
-        this.#give(pending, new NotApplied(reason()));
+        this.#give(pending, new NotApplied(reason(isHeldBack ? TOO_MANY : undefined)));
       } else if (waited >= OUTCOME_MS) {
         this.#give(
           pending,
@@ -176,4 +201,13 @@ export class Submissions {
     this.#pending.delete(pending.seq);
     pending.reject(error);
   }
+}
+
+/**
+ * Whether the log was applied beyond where it would lie. Time alone does not tell: in a shop that is overloaded everything is late,
+ * and each copy would make it later (congestion collapse, RFC 896).
+ */
+function isLost(pending: Pending, { applied, last }: LogSeen): boolean {
+  pending.within = Math.min(pending.within ?? last, last);
+  return applied >= pending.within;
 }
