@@ -44,6 +44,7 @@ function knowledge(
     status: {
       core,
       applied: 9,
+      lag: 0,
       digest: '',
       founding: null,
       connected: new Set(ids.slice(1, reached + 1)),
@@ -182,4 +183,10 @@ describe('how the shop is', () => {
       }),
     );
   });
+});
+
+it('this workstation is behind by what the shop has committed, not by what its own log holds', () => {
+  const known = knowledge(3, 2);
+  const { members, details } = healthOf({ ...known, status: { ...known.status, lag: 500 } });
+  expect([members.find(({ self }) => self)?.lag, details.waiting.apply]).toEqual([500, 0]);
 });

@@ -120,7 +120,7 @@ function memberOf({ self, status, learned, addresses: here }: Knowledge, member:
   const peer = status.peers.get(id);
   const reachable = own || status.connected.has(id);
   const told = learned.get(id);
-  const lag = own ? Math.max(0, status.core.commit - status.applied) : (peer?.lag ?? null);
+  const lag = own ? status.lag : (peer?.lag ?? null);
   return {
     id,
     name,

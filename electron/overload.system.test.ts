@@ -130,6 +130,17 @@ describe('a workstation of which too much is asked', () => {
     expect(errors.filter((error) => !/^(unavailable|unknownOutcome): /.test(error))).toEqual([]);
   });
 
+  it('counts each change that it did not answer', async () => {
+    const valueOf = await valuesOf(url);
+    const inDoubt =
+      [...answers.values()].filter(({ status }) => status === 504).length +
+      [...told.values()].filter((error) => error.startsWith('unknownOutcome')).length;
+    expect(valueOf('printraft_write_failures_total{outcome="unknown"}')).toBe(inDoubt);
+    expect(valueOf('printraft_write_failures_total{outcome="unavailable"}')).toBe(
+      answers.size + told.size - inDoubt,
+    );
+  });
+
   it('lets no more consoles in than it has room for, and says when to come again', () => {
     expect(oneTooMany.statusCode).toBe(503);
     expect(oneTooMany.headers['retry-after']).toMatch(WHOLE_SECONDS);

@@ -14,7 +14,7 @@ const shop: Health = {
   ...NO_SHOP,
   mode: 'degraded',
   members: [
-    member('a', { self: true }),
+    member('a', { self: true, lag: 500 }),
     member('b', { lag: 7 }),
     member('c', { reachable: false, lag: null }),
   ],
@@ -45,6 +45,7 @@ describe('the metrics of a workstation', () => {
       printraft_term: 4,
       printraft_commit_index: 90,
       printraft_applied_index: 80,
+      printraft_lag_entries: 500,
       'printraft_peer_reachable{peer="B"}': 1,
       'printraft_peer_reachable{peer="C"}': 0,
       'printraft_peer_reachable{peer="A"}': undefined,
@@ -90,6 +91,15 @@ describe('the metrics of a workstation', () => {
       write: { medianMs: 3, worstMs: 300 },
       disk: { medianMs: 1.5, worstMs: 1.5 },
     });
+  });
+
+  it('count changes that got no answer, from zero', async () => {
+    const made = new Meters();
+    made.failed('unavailable');
+    expect((await made.text(NO_SHOP)).match(/^printraft_write_failures_total.*/gm)).toEqual([
+      'printraft_write_failures_total{outcome="unavailable"} 1',
+      'printraft_write_failures_total{outcome="unknown"} 0',
+    ]);
   });
 
   it('tell for how long the event loop was held up, to everybody who asks', async () => {

@@ -4,7 +4,7 @@
  */
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '../../shared/contract/health.ts';
-import type { Meters as ReplicaMeters } from '../replica/meters.ts';
+import { type Meters as ReplicaMeters, WRITE_FAILURES, type WriteFailure } from '../replica/meters.ts';
 import { gaugesOfHealth } from './of-health.ts';
 import { gaugesOfProcess } from './of-process.ts';
 import { RecentTimes } from './recent-times.ts';
@@ -22,6 +22,7 @@ export class Meters implements ReplicaMeters {
   readonly #disk = new RecentTimes();
   readonly #delays = new RecentTimes();
   readonly #write;
+  readonly #failures;
   readonly #fsync;
   readonly #delay;
   readonly #led;
@@ -35,6 +36,13 @@ export class Meters implements ReplicaMeters {
       buckets: BUCKETS,
       registers,
     });
+    this.#failures = new Counter({
+      name: 'printraft_write_failures_total',
+      help: 'Changes that were asked for on this workstation and got no answer: certainly not made (unavailable), or perhaps (unknown).',
+      labelNames: ['outcome'] as const,
+      registers,
+    });
+    for (const outcome of WRITE_FAILURES) this.#failures.inc({ outcome }, 0);
     this.#fsync = new Histogram({
       name: 'printraft_fsync_seconds',
       help: 'One write to the log, until it is on this disk.',
@@ -58,6 +66,10 @@ export class Meters implements ReplicaMeters {
   answered(ms: number): void {
     this.#writes.add(ms);
     this.#write.observe(ms / MS);
+  }
+
+  failed(outcome: WriteFailure): void {
+    this.#failures.inc({ outcome });
   }
 
   written(ms: number): void {

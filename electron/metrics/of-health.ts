@@ -46,6 +46,10 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
   const applied = gauge('printraft_applied_index', 'The newest entry that is applied here.');
   const last = gauge('printraft_last_index', 'The newest entry of the log here.');
   const snapshot = gauge('printraft_snapshot_index', 'The newest entry in the newest snapshot here.');
+  const ownLag = gauge(
+    'printraft_lag_entries',
+    'Entries that this workstation has yet to apply, also those that have not come yet.',
+  );
   const reachable = labelled('printraft_peer_reachable', '1 where a link with it is open.', 'peer');
   const lag = labelled(
     'printraft_peer_lag_entries',
@@ -75,6 +79,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     applied.set(details.appliedIndex);
     last.set(details.lastIndex);
     snapshot.set(details.snapshotIndex);
+    ownLag.set(members.find(({ self }) => self)?.lag ?? 0);
     // Whoever has left the shop is not told of any more.
     for (const each of [reachable, lag, backlog]) each.reset();
     for (const { name, self, reachable: is, lag: behind } of members) {

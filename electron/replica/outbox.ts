@@ -9,7 +9,7 @@ import { OwnSession } from './own-session.ts';
 import type { Proposals } from './proposals.ts';
 import { Reads } from './reads.ts';
 import type { Outcome } from './sessions.ts';
-import { type By, type LogSeen, Submissions } from './submissions.ts';
+import { type By, type LogSeen, Submissions, type WriteMeters } from './submissions.ts';
 import { type Forwarded, inMessages, runOf, type WireMessage } from './wire.ts';
 
 export type OutboxOptions = Readonly<{
@@ -30,8 +30,7 @@ export type OutboxOptions = Readonly<{
   askRead: (ref: number) => void;
   /** Ms between requests to open the session. */
   openEvery: number;
-  /** A change was answered, so many ms after it came in. */
-  answered: (ms: number) => void;
+  meters: WriteMeters;
 }>;
 
 export class Outbox {
@@ -44,7 +43,7 @@ export class Outbox {
 
   constructor(options: OutboxOptions) {
     this.#options = options;
-    this.#submissions = new Submissions(options.answered);
+    this.#submissions = new Submissions(options.meters);
     this.#session = new OwnSession(`${options.id}:${options.boot}`);
   }
 

@@ -57,3 +57,44 @@ it('a write that was lost is sent again, though the log never rests', async () =
   expect(follower.printers('MK4')).toBe(1);
   await shop.settled(Promise.all([answer, ...others]));
 });
+
+describe('a follower that has fallen behind', () => {
+  async function behind(ms: number) {
+    const shop = await openShop();
+    const leader = shop.node(await shop.ready());
+    const slow = shop.node(shop.followers()[0]!);
+    const catchUp = shop.meddle((_from, to, message) =>
+      to === slow.id && isRaft(message, 'append') ? 'lose' : 'pass',
+    );
+    for (const model of ['one', 'two']) await shop.settled(leader.running.submit(addPrinter(model)));
+    await shop.run(ms);
+    return { shop, leader, slow, catchUp };
+  }
+
+  it('knows by how much, though its own log does not show it', async () => {
+    const { shop, slow, catchUp } = await behind(2_000);
+    expect(slow.running.status()).toMatchObject({ lag: 2, applied: slow.running.core.commit });
+    catchUp();
+    await shop.until('it has caught up', () => slow.running.status().lag === 0);
+  });
+
+  it('for a moment takes changes as ever', async () => {
+    const { shop, leader, slow, catchUp } = await behind(1_500);
+    const answer = slow.running.submit(addPrinter('MK4'));
+    await shop.run(100);
+    expect(leader.printers('MK4')).toBe(1);
+    catchUp();
+    expect(await shop.settled(answer)).toMatchObject({ ok: true });
+  });
+
+  it('for long refuses changes whose answers it would not see in time, until it has caught up', async () => {
+    const { shop, leader, slow, catchUp } = await behind(4_000);
+    expect(await shop.settled(slow.running.submit(addPrinter('MK4')))).toEqual(
+      new NotApplied('this workstation is still catching up with the others; try again in a moment'),
+    );
+    const answer = slow.running.submit(addPrinter('MINI'));
+    catchUp();
+    expect(await shop.settled(answer)).toMatchObject({ ok: true });
+    expect([leader.printers('MK4'), leader.printers('MINI')]).toEqual([0, 1]);
+  });
+});

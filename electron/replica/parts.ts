@@ -15,6 +15,7 @@ import { LocalState } from './local-state.ts';
 import { NO_METERS } from './meters.ts';
 import { coreOptions, defaultTiming, type ReplicaOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
+import { OwnLag } from './own-lag.ts';
 import { Proposals } from './proposals.ts';
 import { systemClock } from './stamps.ts';
 import { StatusExchange } from './status-exchange.ts';
@@ -36,6 +37,7 @@ export type Parts = Readonly<{
   proposals: Proposals;
   comparison: Comparison;
   exchange: StatusExchange;
+  lag: OwnLag;
   /** Whether the disk hangs. */
   isStalled: () => boolean;
   /** Monotonic ms. */
@@ -125,6 +127,11 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     const { leader } = driver.view();
     return leader === null ? undefined : exchange.peers.get(leader);
   };
+  const lag = new OwnLag({
+    applied: () => state.machine.index,
+    commit,
+    leaderApplied: () => ofLeader()?.applied ?? 0,
+  });
   const outbox = new Outbox({
     id,
     boot,
@@ -132,7 +139,8 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     now,
     leaderInReach: whole.leaderInReach,
-    mayWrite: () => !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks(),
+    mayWrite: () =>
+      !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks() && !lag.isFar,
     hasSession: (session) => state.machine.hasSession(session),
     log: () => ({
       applied: state.machine.index,
@@ -141,7 +149,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     }),
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,
-    answered: (ms) => meters.answered(ms),
+    meters,
   });
   const witness = new Witness(() => driver.view(), now);
   const state = new LocalState(storage, timing, restored.snapshot, {
@@ -181,6 +189,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     proposals,
     comparison,
     exchange,
+    lag,
     isStalled,
     now,
     leadership,

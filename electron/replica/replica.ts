@@ -10,7 +10,7 @@
  * - `witness.ts` has a lone voter wait for a second disk;
  * - `proposals.ts` gathers what this node, as leader, is to append; `stamps.ts` says when it was;
  * - `comparison.ts` compares what this replica holds with what the others do;
- * - `status-exchange.ts` tells the others how this node is, and hears how they are;
+ * - `status-exchange.ts` tells the others how this node is, and hears how they are; `own-lag.ts` tells by that whether it is behind;
  * - `leadership.ts` and `status.ts` know who leads and how the node is.
  *
  * One of them failing stops the node: it answers what waits, leaves the others, and says why.
@@ -233,6 +233,7 @@ export class Replica {
     return {
       core,
       applied: machine.index,
+      lag: this.#parts.lag.entries,
       // Costs something, and few who ask how the node is look at it.
       get digest() {
         return machine.digest;
@@ -333,6 +334,7 @@ export class Replica {
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
     this.#parts.knownCommit.beat();
     this.#parts.exchange.beat();
+    this.#parts.lag.beat();
     on.status();
     on.beat();
   }

@@ -22,6 +22,8 @@ export type PeerStatus = Readonly<{
 export type ReplicaStatus = Readonly<{
   core: CoreView;
   applied: Index;
+  /** Entries that are known to be committed and are not applied here, also those that have not come yet. */
+  lag: number;
   digest: string;
   founding: Founding | null;
   connected: ReadonlySet<NodeId>;

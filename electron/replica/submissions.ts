@@ -6,6 +6,7 @@
 import type { Index } from '../raft/types.ts';
 import type { LogAnswer, LogInput } from './envelope.ts';
 import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './errors.ts';
+import { type Meters, NO_METERS } from './meters.ts';
 import { renewed } from './renewed.ts';
 import { type Outcome, WINDOW } from './sessions.ts';
 import type { Forwarded } from './wire.ts';
@@ -34,6 +35,8 @@ const TOO_MANY = 'too many changes are under way on this workstation; try again'
 /** How far the log is applied here, and where it ends as far as this node knows. */
 export type LogSeen = Readonly<{ applied: Index; last: Index }>;
 
+export type WriteMeters = Pick<Meters, 'answered' | 'failed'>;
+
 /** Under which key, and in whose name. */
 export type By = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
 
@@ -60,13 +63,12 @@ type Pending = {
 
 export class Submissions {
   #pending = new Map<number, Pending>();
-  readonly #answered: (ms: number) => void;
+  readonly #meters: WriteMeters;
   #next = 1;
   #commands = 0;
 
-  /** @param answered told how long each took that was answered */
-  constructor(answered: (ms: number) => void = () => undefined) {
-    this.#answered = answered;
+  constructor(meters: WriteMeters = NO_METERS) {
+    this.#meters = meters;
   }
 
   get size(): number {
@@ -80,6 +82,7 @@ export class Submissions {
     const commands = command.type === 'batch' ? command.commands.length : 1;
     const after = before + commands;
     if (this.#next - low >= WINDOW || after - (this.#pending.get(low)?.before ?? before) > MAX_COMMANDS) {
+      this.#meters.failed('unavailable');
       return Promise.reject(new NotApplied(TOO_MANY));
     }
     this.#commands = after;
@@ -148,7 +151,7 @@ export class Submissions {
   applied(seq: number, outcome: Outcome, now: number): void {
     const pending = this.#pending.get(seq);
     if (pending === undefined) return;
-    this.#answered(now - pending.since);
+    if (outcome.kind !== 'unknown') this.#meters.answered(now - pending.since);
     switch (outcome.kind) {
       case 'answered':
         this.#pending.delete(seq);
@@ -180,7 +183,9 @@ export class Submissions {
       } else if (waited >= OUTCOME_MS) {
         this.#give(
           pending,
-          new OutcomeUnknown('no majority confirmed the change in time; it may still be made'),
+          new OutcomeUnknown(
+            'this workstation saw no confirmation in time; the change may be made all the same',
+          ),
         );
       } else if (waited < TAKE_MS) return;
     }
@@ -199,6 +204,8 @@ export class Submissions {
 
   #give(pending: Pending, error: Error): void {
     this.#pending.delete(pending.seq);
+    if (error instanceof NotApplied) this.#meters.failed('unavailable');
+    if (error instanceof OutcomeUnknown) this.#meters.failed('unknown');
     pending.reject(error);
   }
 }
