@@ -1,25 +1,26 @@
 /**
  * How far this replica is behind the shop. Its own log cannot tell: a follower's commit index ends where its log does (Raft fig. 2),
- * however far the others are. What the leader says that it has applied does.
+ * however far the others are. What the leader says that it has applied does. Times are the clock's and not ticks, of which a
+ * computer that is too slow has too few.
  */
 import type { Index } from '../raft/types.ts';
 
-/** Three seconds: with the two for which a write waits to be sent, all the time that it has (`submissions.ts`). */
-const FAR_BEATS = 6;
+/** What the leader has only just said may overtake the entries, which learners get in batches. */
+const DUE_MS = 500;
+/** With the time for which a write waits to be sent, all the time that it has (`submissions.ts`). */
+const FAR_MS = 3_000;
 
 export type OwnLagOptions = Readonly<{
   applied: () => Index;
   commit: () => Index;
-  /** What the leader last said that it has applied; 0 where that is this node, or nobody. */
-  leaderApplied: () => Index;
+  /** Monotonic ms. */
+  now: () => number;
 }>;
 
 export class OwnLag {
   readonly #options: OwnLagOptions;
-  /** What the leader had said at the last beats, the oldest first. */
-  readonly #heard: Index[] = [];
-  /** And at the one before those. */
-  #overdue: Index = 0;
+  /** What the leader has said within `FAR_MS`, and last before that; the oldest first. */
+  #heard: Readonly<{ at: number; applied: Index }>[] = [];
 
   constructor(options: OwnLagOptions) {
     this.#options = options;
@@ -28,17 +29,32 @@ export class OwnLag {
   /** Entries that are known to be committed, and are not applied here. */
   get entries(): number {
     const { applied, commit } = this.#options;
-    // What the leader has only just said may overtake the entries, which learners get in batches.
-    return Math.max(0, Math.max(commit(), this.#heard.at(-2) ?? 0) - applied());
+    return Math.max(0, Math.max(commit(), this.#leaderBefore(DUE_MS)) - applied());
   }
 
   /** Whether a write that is sent now would be made, and its answer not be seen here in time. */
   get isFar(): boolean {
-    return this.#options.applied() < this.#overdue;
+    return this.#options.applied() < this.#leaderBefore(FAR_MS);
   }
 
-  /** Every `timing.status`. */
-  beat(): void {
-    if (this.#heard.push(this.#options.leaderApplied()) > FAR_BEATS) this.#overdue = this.#heard.shift() ?? 0;
+  /** The leader says that it has applied the log up to there. */
+  heard(applied: Index): void {
+    const at = this.#options.now();
+    this.#heard = this.#heard.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_MS);
+    this.#heard.push({ at, applied });
+  }
+
+  /**
+   * What the one before it said counts no more: nobody would take it back, should that have been lost with its disk.
+   * @param applied what the new one said before it was known to lead
+   */
+  leaderChanged(applied: Index = 0): void {
+    this.#heard = [];
+    this.heard(applied);
+  }
+
+  #leaderBefore(ms: number): Index {
+    const then = this.#options.now() - ms;
+    return this.#heard.findLast(({ at }) => at <= then)?.applied ?? 0;
   }
 }

@@ -123,15 +123,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
       return { applied: state.machine.index, last, damaged, forked: comparison.forked, stalled: isStalled() };
     },
   });
-  const ofLeader = () => {
-    const { leader } = driver.view();
-    return leader === null ? undefined : exchange.peers.get(leader);
-  };
-  const lag = new OwnLag({
-    applied: () => state.machine.index,
-    commit,
-    leaderApplied: () => ofLeader()?.applied ?? 0,
-  });
+  const lag = new OwnLag({ applied: () => state.machine.index, commit, now });
   const outbox = new Outbox({
     id,
     boot,
@@ -142,11 +134,12 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     mayWrite: () =>
       !comparison.split && !comparison.forked && !isStalled() && !whole.lacksDisks() && !lag.isFar,
     hasSession: (session) => state.machine.hasSession(session),
-    log: () => ({
-      applied: state.machine.index,
+    log: () => {
+      const { leader, lastIndex } = driver.view();
       // The leader may hold more than it can send.
-      last: Math.max(driver.view().lastIndex, ofLeader()?.last ?? 0),
-    }),
+      const told = leader === null ? undefined : exchange.peers.get(leader);
+      return { applied: state.machine.index, last: Math.max(lastIndex, told?.last ?? 0) };
+    },
     askRead: (ref) => driver.input({ type: 'read', ref }),
     openEvery: timing.election,
     meters,

@@ -311,6 +311,7 @@ export class Replica {
         return this.#parts.comparison.heard(from, message.checkpoints, message.all);
       case 'status':
         this.#parts.exchange.heard(from, message);
+        if (from === this.#leadership.leader) this.#parts.lag.heard(message.applied);
         return on.status();
     }
   }
@@ -334,7 +335,6 @@ export class Replica {
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
     this.#parts.knownCommit.beat();
     this.#parts.exchange.beat();
-    this.#parts.lag.beat();
     on.status();
     on.beat();
   }
@@ -343,7 +343,9 @@ export class Replica {
 
   #leads(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;
-    this.#parts.outbox.leaderChanged(this.#leadership.is(leader, term, this.#clock.monotonic()));
+    const another = this.#leadership.is(leader, term, this.#clock.monotonic());
+    if (another) this.#parts.lag.leaderChanged(leader === null ? 0 : this.peers.get(leader)?.applied);
+    this.#parts.outbox.leaderChanged(another);
     if (this.#leadership.elected !== elected) this.#meters.led();
     this.#options.on.status();
   }

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { OwnLag } from './own-lag.ts';
+
+function follower() {
+  const own = { applied: 0, commit: 0, now: 0 };
+  return {
+    own,
+    lag: new OwnLag({ applied: () => own.applied, commit: () => own.commit, now: () => own.now }),
+  };
+}
+
+it('is what is committed here, or was applied by the leader a moment ago, and is not applied', () => {
+  const { own, lag } = follower();
+  Object.assign(own, { applied: 2, commit: 5 });
+  lag.heard(100);
+  expect(lag.entries).toBe(3);
+  own.now = 500;
+  expect(lag.entries).toBe(98);
+  Object.assign(own, { applied: 120, commit: 120 });
+  expect(lag.entries).toBe(0);
+});
+
+it.each([
+  { behindMs: 2_500, isFar: false },
+  { behindMs: 4_000, isFar: true },
+])('is far by time, not by number: $behindMs ms behind a leader that goes on', ({ behindMs, isFar }) => {
+  const { own, lag } = follower();
+  for (own.now = 0; own.now < 20_000; own.now += 500) {
+    own.applied = own.now - behindMs;
+    lag.heard(own.now);
+    if (own.now >= 3_000) expect(lag.isFar).toBe(isFar);
+  }
+});
+
+it("stays far while nothing more is heard, and goes by another leader's word from when that leads", () => {
+  const { own, lag } = follower();
+  lag.heard(100);
+  own.now = 60_000;
+  expect(lag.isFar).toBe(true);
+  lag.leaderChanged();
+  expect([lag.isFar, lag.entries]).toEqual([false, 0]);
+  lag.leaderChanged(40);
+  own.now += 3_000;
+  expect([lag.isFar, lag.entries]).toEqual([true, 40]);
+});
