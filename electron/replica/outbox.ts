@@ -100,7 +100,7 @@ export class Outbox {
   }
 
   /** Gives up what waited too long, and sends what is due. @param why no leader takes it, in words */
-  tick(why: (otherwise?: string) => string): void {
+  tick(why: () => string): void {
     const now = this.#options.now();
     this.#submissions.expire(now, why);
     this.reads.expire(now, why);

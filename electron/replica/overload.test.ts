@@ -1,6 +1,7 @@
 /** More is asked of a shop, or of one of its workstations, than it gets done: that must not make still more work. */
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { NotApplied, OutcomeUnknown } from './errors.ts';
 import { MAX_SENT } from './submissions.ts';
 import { openShop } from './testing/shop.ts';
@@ -78,17 +79,18 @@ describe('a follower that has fallen behind', () => {
     await shop.until('it has caught up', () => slow.running.status().lag === 0);
   });
 
-  it('for a moment takes changes as ever', async () => {
+  it('for a moment takes changes as ever, and does not take them for lost', async () => {
     const { shop, leader, slow, catchUp } = await behind(1_500);
+    const before = leader.running.core.lastIndex;
     const answer = slow.running.submit(addPrinter('MK4'));
-    await shop.run(100);
-    expect(leader.printers('MK4')).toBe(1);
+    await shop.run(2_500);
+    expect([leader.printers('MK4'), leader.running.core.lastIndex]).toEqual([1, before + 1]);
     catchUp();
     expect(await shop.settled(answer)).toMatchObject({ ok: true });
   });
 
   it('for long refuses changes whose answers it would not see in time, until it has caught up', async () => {
-    const { shop, leader, slow, catchUp } = await behind(4_000);
+    const { shop, leader, slow, catchUp } = await behind(5_500);
     expect(await shop.settled(slow.running.submit(addPrinter('MK4')))).toEqual(
       new NotApplied('this workstation is still catching up with the others; try again in a moment'),
     );
@@ -97,4 +99,23 @@ describe('a follower that has fallen behind', () => {
     expect(await shop.settled(answer)).toMatchObject({ ok: true });
     expect([leader.printers('MK4'), leader.printers('MINI')]).toEqual([0, 1]);
   });
+});
+
+it('nobody waits for entries that only a former leader, or one that does not lead, says it has', async () => {
+  const shop = await openShop();
+  const leader = await shop.ready();
+  const [one = '', other = ''] = shop.followers();
+  const well = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: null };
+  const far = { type: 'status', applied: 1_000, last: 1_000, ...well } as const;
+  const lags = () => [one, other].map((id) => shop.node(id).running.status().lag);
+  shop.say(other, one, far);
+  await shop.run(6_000);
+  expect(lags()).toEqual([0, 0]);
+  for (const id of [one, other]) shop.say(leader, id, far);
+  await shop.run(6_000);
+  expect(lags()).not.toContain(0);
+  await shop.stop(leader);
+  await shop.ready();
+  for (const id of [one, other])
+    expect(await shop.settled(shop.node(id).running.submit(addPrinter(id)))).toMatchObject({ ok: true });
 });

@@ -21,14 +21,14 @@ it('is what is committed here, or was applied by the leader a moment ago, and is
 });
 
 it.each([
-  { behindMs: 2_500, isFar: false },
-  { behindMs: 4_000, isFar: true },
+  { behindMs: 4_500, isFar: false },
+  { behindMs: 5_000, isFar: true },
 ])('is far by time, not by number: $behindMs ms behind a leader that goes on', ({ behindMs, isFar }) => {
   const { own, lag } = follower();
   for (own.now = 0; own.now < 20_000; own.now += 500) {
     own.applied = own.now - behindMs;
     lag.heard(own.now);
-    if (own.now >= 3_000) expect(lag.isFar).toBe(isFar);
+    if (own.now >= 4_500) expect(lag.isFar).toBe(isFar);
   }
 });
 
@@ -40,6 +40,6 @@ it("stays far while nothing more is heard, and goes by another leader's word fro
   lag.leaderChanged();
   expect([lag.isFar, lag.entries]).toEqual([false, 0]);
   lag.leaderChanged(40);
-  own.now += 3_000;
+  own.now += 4_500;
   expect([lag.isFar, lag.entries]).toEqual([true, 40]);
 });

@@ -7,8 +7,8 @@ import type { Index } from '../raft/types.ts';
 
 /** What the leader has only just said may overtake the entries, which learners get in batches. */
 const DUE_MS = 500;
-/** With the time for which a write waits to be sent, all the time that it has (`submissions.ts`). */
-const FAR_MS = 3_000;
+/** A write waits 5 s for its outcome (`submissions.ts`), and the leader tells how far it is twice a second. */
+const FAR_MS = 4_500;
 
 export type OwnLagOptions = Readonly<{
   applied: () => Index;

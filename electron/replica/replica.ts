@@ -272,15 +272,15 @@ export class Replica {
     this.#parts.proposals.release();
     this.#parts.committed.tick();
     this.#parts.witness.look();
-    this.#parts.outbox.tick((otherwise) => this.#whyNot(otherwise));
+    this.#parts.outbox.tick(() => this.#whyNot());
   }
 
-  #whyNot(otherwise?: string): string {
+  #whyNot(): string {
     const { forked, split } = this.#parts.comparison;
     if (forked) return FORKED;
     if (this.#parts.isStalled()) return STALLED;
     if (this.#lacksDisks()) return OTHERS_STALLED;
-    return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader, otherwise);
+    return split ? SPLIT : whyNotNow(this.#reach(), this.#leadership.leader);
   }
 
   #receive(from: NodeId, message: WireMessage): void {

@@ -86,20 +86,14 @@ export const STALLED =
 export const OTHERS_STALLED =
   'no majority: the disk of another workstation does not answer; the Shop screen says where';
 
-const CATCHING_UP = 'this workstation is still catching up with the others; try again in a moment';
-
 /**
  * Why nothing can be written or read now, as one part of a sentence for people.
  * @param leader as this node knows it
- * @param otherwise the reason where there is a majority and a leader
  */
-export function whyNotNow(
-  { reachableVoters, majority }: Reach,
-  leader: NodeId | null,
-  otherwise = CATCHING_UP,
-): string {
+export function whyNotNow({ reachableVoters, majority }: Reach, leader: NodeId | null): string {
   if (reachableVoters < majority) {
     return `no majority: only ${reachableVoters} of the workstations that decide can be reached, ${majority} are needed`;
   }
-  return leader === null ? 'no leader found yet; try again in a moment' : otherwise;
+  if (leader === null) return 'no leader found yet; try again in a moment';
+  return 'this workstation is still catching up with the others; try again in a moment';
 }

@@ -120,7 +120,14 @@ export class Submissions {
     for (const pending of this.#pending.values()) {
       if (ahead >= MAX_SENT) break;
       ahead += pending.commands;
-      if (pending.sentAt !== null && (now - pending.sentAt < RESEND_MS || !isLost(pending, log()))) continue;
+      if (pending.sentAt !== null) {
+        if (now - pending.sentAt < RESEND_MS) continue;
+        // Time alone does not tell that it was lost: in a shop that is overloaded everything is late, and each copy would make it
+        // later (congestion collapse, RFC 896). It was if the log is applied beyond where it would lie.
+        const { applied, last } = log();
+        pending.within = Math.min(pending.within ?? last, last);
+        if (applied < pending.within) continue;
+      }
       pending.sentAt = now;
       pending.within = null;
       pending.attempts++;
@@ -171,15 +178,14 @@ export class Submissions {
     }
   }
 
-  /** Gives up what waited too long. @param reason why no leader takes writes, in words; `otherwise` where nothing is amiss */
-  expire(now: number, reason: (otherwise?: string) => string): void {
-    let ahead = 0;
+  /** Gives up what waited too long. @param reason why no leader takes writes, in words */
+  expire(now: number, reason: () => string): void {
+    let sent = 0;
     for (const pending of this.#pending.values()) {
       const waited = now - pending.since;
-      const isHeldBack = ahead >= MAX_SENT;
-      ahead += pending.commands;
+      if (pending.open.size > 0) sent += pending.commands;
       if (pending.open.size === 0 && waited >= TAKE_MS) {
-        this.#give(pending, new NotApplied(reason(isHeldBack ? TOO_MANY : undefined)));
+        this.#give(pending, new NotApplied(sent >= MAX_SENT ? TOO_MANY : reason()));
       } else if (waited >= OUTCOME_MS) {
         this.#give(
           pending,
@@ -208,13 +214,4 @@ export class Submissions {
     if (error instanceof OutcomeUnknown) this.#meters.failed('unknown');
     pending.reject(error);
   }
-}
-
-/**
- * Whether the log was applied beyond where it would lie. Time alone does not tell: in a shop that is overloaded everything is late,
- * and each copy would make it later (congestion collapse, RFC 896).
- */
-function isLost(pending: Pending, { applied, last }: LogSeen): boolean {
-  pending.within = Math.min(pending.within ?? last, last);
-  return applied >= pending.within;
 }
