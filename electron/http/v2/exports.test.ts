@@ -67,3 +67,17 @@ it('one that is not read on is broken off, which its reader can tell', async () 
   await soon(() => kept.now).toBe(0);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
+
+it('one that is read goes on, however long it takes', async () => {
+  const { ask } = await largeShop(60_000);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let bytes = 0;
+  for await (const piece of await ask()) {
+    const { length } = piece as Buffer;
+    bytes += length;
+    // 200 kB/s.
+    vi.advanceTimersByTime(length / 200);
+  }
+  expect(bytes).toBeGreaterThan(20e6);
+});

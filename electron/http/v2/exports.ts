@@ -20,8 +20,8 @@ export const ExportQuery = z.strictObject({ consistency: Consistency });
 
 /** So many at a time at each door: while one is under way, every change also keeps for it what was there before. */
 export const MAX_EXPORTS = 8;
-/** One of which nothing more is taken is broken off within twice this time: Node looks for progress when it is over. */
-const UNREAD_MS = 30_000;
+/** One of which the connection takes nothing more for so long is broken off. */
+const UNREAD_MS = 60_000;
 
 /** Puts both calls on `app`. They answer 503 while `MAX_EXPORTS` are under way. */
 export function registerExports(app: FastifyInstance, workstation: Workstation, unreadMs = UNREAD_MS): void {
@@ -30,10 +30,13 @@ export function registerExports(app: FastifyInstance, workstation: Workstation, 
     const { consistency } = check(ExportQuery, request.query, 'Query');
     const leave = room.enter();
     if (leave === null) throw full();
-    finished(reply.raw, leave);
+    const unread = setTimeout(() => reply.raw.destroy(), unreadMs);
+    finished(reply.raw, () => {
+      clearTimeout(unread);
+      leave();
+    });
     await upToDate(workstation, consistency);
-    reply.raw.setTimeout(unreadMs, () => reply.raw.destroy());
-    return send(reply, exportNow(what, workstation.shop));
+    return send(reply, exportNow(what, workstation.shop), () => unread.refresh());
   };
   app.get(EXPORT_PATHS[0], (request, reply) => answer('everything', request, reply));
   app.get(EXPORT_PATHS[1], (request, reply) =>
@@ -46,9 +49,16 @@ const full = () =>
     'retry-after': '2',
   });
 
-function send(reply: FastifyReply, { name, type, parts }: ExportedFile): FastifyReply {
+/** @param taken told of each piece that the connection takes */
+function send(reply: FastifyReply, { name, type, parts }: ExportedFile, taken: () => void): FastifyReply {
+  async function* pieces(): AsyncGenerator<string> {
+    for await (const piece of gathered(parts)) {
+      yield piece;
+      taken();
+    }
+  }
   return reply
     .type(`${type}; charset=utf-8`)
     .headers({ 'cache-control': 'no-store', 'content-disposition': `attachment; filename="${name}"` })
-    .send(Readable.from(gathered(parts), { objectMode: false }));
+    .send(Readable.from(pieces(), { objectMode: false }));
 }

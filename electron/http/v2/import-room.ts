@@ -1,9 +1,9 @@
-/** How many files are looked at at the same time: each takes memory, and turns of the event loop from everybody else. */
+/** How many files are looked at, or given out, at the same time: each takes memory, and turns of the event loop from everybody else. */
 
 /** As many files at once; whoever comes on top is asked to come again. */
 export const MAX_IMPORTS = 3;
 
-/** One for all doors of a workstation. */
+/** That of imports is one for all doors of a workstation. */
 export type ImportRoom = Readonly<{
   /** Gives how to leave, which counts once; null where it is full. */
   enter: () => (() => void) | null;
