@@ -11,7 +11,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'below-the-window-applied',
-    foundAt: 3,
+    foundAt: 24,
     rule: 'what lies below the answers that are kept is not applied (dissertation §6.3)',
     file: 'replica/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
@@ -48,7 +48,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'merged-writes-lose-entries',
-    foundAt: 3,
+    foundAt: 7,
     rule: 'one write in place of two has the effect of both',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
@@ -70,7 +70,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'any-refusal-counts',
-    foundAt: 7,
+    foundAt: 12,
     rule: 'a refusal of one sending says nothing of the others',
     file: 'replica/submissions.ts',
     find: '    if (pending === undefined || !pending.open.delete(attempt)) return;\n',
@@ -96,7 +96,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'silent-voters-dropped',
-    foundAt: 9,
+    foundAt: 3,
     rule: 'the voters never become fewer because some look dead',
     file: 'membership/policy/voters.ts',
     find: 'const substituted = departures.slice(0, candidates.length).map(({ member }) => member);',
