@@ -42,7 +42,8 @@ const exporting = (what: ExportName | 'activity'): Command => ({
 
 /** A shop that has lost its majority is when the records are wanted most: a workstation that says so itself still has them. */
 function offerLocal(cause: unknown): never {
-  if (!(cause instanceof Failure) || cause.reason !== 'unavailable' || cause.problem === null) throw cause;
+  if (!(cause instanceof Failure) || cause.problem?.status !== 503 || cause.problem.code === 'exportsBusy')
+    throw cause;
   const offer = 'With --local it gives what this workstation holds, which may lack the newest changes.';
   throw new Failure('unavailable', `${cause.message.replace(/\.$/, '')}. ${offer}`, { cause });
 }

@@ -45,9 +45,14 @@ export function registerExports(app: FastifyInstance, workstation: Workstation, 
 }
 
 const full = () =>
-  new Refused(503, 'This workstation is busy with other exports: ask again in a moment.', {
-    'retry-after': '2',
-  });
+  new Refused(
+    503,
+    'This workstation is busy with other exports: ask again in a moment.',
+    {
+      'retry-after': '2',
+    },
+    'exportsBusy',
+  );
 
 /** @param taken told of each piece that the connection takes */
 function send(reply: FastifyReply, { name, type, parts }: ExportedFile, taken: () => void): FastifyReply {
