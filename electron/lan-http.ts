@@ -8,7 +8,7 @@ import type { DeviceDesk } from './http/device-routes.ts';
 import { type Devices, DevicesError, openDevices } from './http/devices.ts';
 import type { CertificateSource } from './http/lan-certificate.ts';
 import { type Lan, startLan } from './http/lan-server.ts';
-import type { ImportRoom } from './http/v2/import-room.ts';
+import type { Room } from './http/v2/room.ts';
 import { forDevices } from './device-view.ts';
 import type { LanAddress } from './lan-address.ts';
 import { freeLan, PlaceError } from './places.ts';
@@ -62,7 +62,7 @@ export async function openLan(
     console: string | null;
     build: string;
     certificate: CertificateSource;
-    imports: ImportRoom;
+    imports: Room;
     metrics: () => Promise<string>;
     log: (sentence: string) => void;
   }>,

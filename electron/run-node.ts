@@ -16,7 +16,7 @@ import { keepIdentity } from './founding.ts';
 import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
 import { startMember } from './member.ts';
 import { startHttp } from './http/server.ts';
-import { createRoom } from './http/v2/import-room.ts';
+import { createRoom } from './http/v2/room.ts';
 import { belongingFor, type Intent } from './intent.ts';
 import type { LanAddress } from './lan-address.ts';
 import { offBecause, openLan, prepareLan } from './lan-http.ts';

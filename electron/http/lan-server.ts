@@ -25,7 +25,7 @@ import { Refused } from './refused.ts';
 import { registerRest } from './rest.ts';
 import { httpListenError } from './server.ts';
 import { serveSockets } from './socket.ts';
-import type { ImportRoom } from './v2/import-room.ts';
+import type { Room } from './v2/room.ts';
 import { registerV2 } from './v2/register.ts';
 import { type DoorLimits, LIMITS, standBefore } from './tls-door.ts';
 
@@ -41,7 +41,7 @@ export type LanOptions = Readonly<{
   devices: Devices;
   certificate: CertificateSource;
   /** As for loopback's server, and the same. */
-  imports: ImportRoom;
+  imports: Room;
   /** Likewise. */
   metrics?: () => Promise<string>;
   log: Log;

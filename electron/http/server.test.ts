@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { call, forge, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
-import { createRoom } from './v2/import-room.ts';
+import { createRoom } from './v2/room.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {

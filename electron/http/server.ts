@@ -15,7 +15,7 @@ import { Refused } from './refused.ts';
 import { registerRest } from './rest.ts';
 import { registerMetrics } from './metrics.ts';
 import { serveSockets } from './socket.ts';
-import type { ImportRoom } from './v2/import-room.ts';
+import type { Room } from './v2/room.ts';
 import { registerV2 } from './v2/register.ts';
 
 /** HTTP could not be served; the message is one sentence for the user. */
@@ -41,7 +41,7 @@ export type HttpOptions = Readonly<{
   /** The devices that come over the LAN are managed here, and from nowhere else. Undefined: none are. */
   devices?: DeviceDesk;
   /** Files that are looked at at the same time, by whichever door they come. */
-  imports: ImportRoom;
+  imports: Room;
   /** What Prometheus reads at `/metrics`; undefined: nothing there. */
   metrics?: () => Promise<string>;
   log: Log;

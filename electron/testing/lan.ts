@@ -8,7 +8,7 @@ import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { type Devices, openDevices } from '../http/devices.ts';
 import { type LanCertificate, ownCertificate } from '../http/lan-certificate.ts';
 import { type Lan, type LanOptions, startLan } from '../http/lan-server.ts';
-import { createRoom } from '../http/v2/import-room.ts';
+import { createRoom } from '../http/v2/room.ts';
 import { createSolo, type Solo } from './solo.ts';
 
 export type ServedLan = Readonly<{

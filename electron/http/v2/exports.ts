@@ -9,7 +9,7 @@ import { gathered } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { Refused } from '../refused.ts';
 import { check } from './check.ts';
-import { createRoom } from './import-room.ts';
+import { createRoom } from './room.ts';
 import { Consistency } from './list.ts';
 import { upToDate } from './route.ts';
 

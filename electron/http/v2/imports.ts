@@ -15,7 +15,7 @@ import type { Workstation } from '../../workstation-interface.ts';
 import { Refused } from '../refused.ts';
 import { check, checkKey, checkOperator } from './check.ts';
 import { bringIn } from './import-once.ts';
-import type { ImportRoom } from './import-room.ts';
+import type { Room } from './room.ts';
 
 export const IMPORT_PATH = '/api/v2/import/:what';
 
@@ -36,7 +36,7 @@ const full = () =>
  * Puts it on `app`, with a door of its own: a file is longer than any other body, and not always JSON.
  * @param room that it shares with the workstation's other doors
  */
-export function registerImports(app: FastifyInstance, workstation: Workstation, room: ImportRoom): void {
+export function registerImports(app: FastifyInstance, workstation: Workstation, room: Room): void {
   void app.register((child, _options, done) => {
     child.removeAllContentTypeParsers();
     child.addContentTypeParser(

@@ -5,7 +5,7 @@ import { check, checkBody, checkKey, checkOperator } from './check.ts';
 import { describeV2 } from './describe.ts';
 import { type EventsOptions, registerEvents } from './events.ts';
 import { registerExports } from './exports.ts';
-import type { ImportRoom } from './import-room.ts';
+import type { Room } from './room.ts';
 import { registerImports } from './imports.ts';
 import { QUEUE } from './queue.ts';
 import { READS } from './reads.ts';
@@ -20,7 +20,7 @@ export function registerV2(
   app: FastifyInstance,
   workstation: Workstation,
   build: string,
-  { imports, ...options }: EventsOptions & Readonly<{ imports: ImportRoom }>,
+  { imports, ...options }: EventsOptions & Readonly<{ imports: Room }>,
 ): () => void {
   const routes = [...READS, QUEUE, STOCK, ...WRITES];
   for (const route of routes) {

@@ -4,13 +4,13 @@
 export const MAX_IMPORTS = 3;
 
 /** That of imports is one for all doors of a workstation. */
-export type ImportRoom = Readonly<{
+export type Room = Readonly<{
   /** Gives how to leave, which counts once; null where it is full. */
   enter: () => (() => void) | null;
 }>;
 
 /** @param most at the same time */
-export function createRoom(most = MAX_IMPORTS): ImportRoom {
+export function createRoom(most = MAX_IMPORTS): Room {
   let inside = 0;
   return {
     enter: () => {
