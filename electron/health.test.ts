@@ -45,6 +45,7 @@ function knowledge(
       core,
       applied: 9,
       lag: 0,
+      behindMs: 0,
       digest: '',
       founding: null,
       connected: new Set(ids.slice(1, reached + 1)),
@@ -189,4 +190,20 @@ it('this workstation is behind by what the shop has committed, not by what its o
   const known = knowledge(3, 2);
   const { members, details } = healthOf({ ...known, status: { ...known.status, lag: 500 } });
   expect([members.find(({ self }) => self)?.lag, details.waiting.apply]).toEqual([500, 0]);
+});
+
+describe('a workstation that is too far behind to take changes', () => {
+  const behind = (more: Partial<Knowledge['status']> = {}) => {
+    const known = knowledge(3, 2);
+    return healthOf({ ...known, status: { ...known.status, behindMs: 7_000, ...more } });
+  };
+
+  it('only reads, says why, and how old what it shows may be', () => {
+    expect(behind()).toMatchObject({ mode: 'readingOnly', findings: [{ code: 'behind' }], staleMs: 7_000 });
+  });
+
+  it.each([{ stalled: true }, { forked: true }, { split: true }, { reachableVoters: 1 }])(
+    'does not promise to catch up where it cannot: %o',
+    (worse) => expect(behind(worse).findings).not.toContainEqual({ code: 'behind' }),
+  );
 });

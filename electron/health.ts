@@ -4,7 +4,7 @@ import { RULES_VERSION } from '../shared/domain/versions.ts';
 import type { Membership } from '../shared/contract/membership.ts';
 import type { MemberRow } from './membership/roster/types.ts';
 import type { Quickness } from './metrics/meters.ts';
-import type { ReplicaStatus } from './replica/replica.ts';
+import { isMajority, type ReplicaStatus } from './replica/status.ts';
 
 /** A change of leader shorter than this is nobody's concern. */
 const LEADERLESS_MS = 2_000;
@@ -49,7 +49,7 @@ export function healthOf(knowledge: Knowledge): Health {
         ? { count: majority - reachableVoters, names: silent.map((member) => member.name) }
         : null,
     contradicted: status.split,
-    staleMs: Math.round(status.leaderlessMs),
+    staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
     findings: [...findings, ...foundOf(knowledge)],
     membership: knowledge.membership,
     lobby: null,
@@ -74,17 +74,21 @@ export function healthOf(knowledge: Knowledge): Health {
   };
 }
 
-function modeOf(
-  { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled }: ReplicaStatus,
-  members: number,
-): Mode {
+function modeOf(status: ReplicaStatus, members: number): Mode {
+  const { core, reachableVoters, majority, leaderlessMs, settled, split, forked, stalled, behindMs } = status;
   if (stalled) return 'readingOnly';
   if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
   if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
   if (!settled) return 'starting';
-  if (split || forked) return 'readingOnly';
+  if (split || forked || behindMs > 0) return 'readingOnly';
   if (core.configuration.voters.length === 1 && members <= 1) return 'alone';
   return reachableVoters > majority ? 'well' : 'degraded';
+}
+
+/** Whoever has a worse reason to take no changes falls behind as well, and is told that one. */
+function isCatchingUp(status: ReplicaStatus): boolean {
+  const { behindMs, stalled, split, forked } = status;
+  return behindMs > 0 && isMajority(status) && !stalled && !split && !forked;
 }
 
 /** What the others say that tells something about this workstation, or about their own. */
@@ -105,6 +109,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
     ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
     ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
+    ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
     // One among several whose clock differs from everybody's has it wrong itself, and is told there.
     ...(other !== undefined && apart.length * 2 >= heard.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]

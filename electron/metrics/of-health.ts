@@ -38,7 +38,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
   const mayFail = gauge('printraft_may_fail', 'How many more voters may fail while changes go on.');
   const stale = gauge(
     'printraft_stale_seconds',
-    'Since when this workstation knows no leader; 0 while it does.',
+    'Since when this workstation knows no leader, or is far behind it; 0 while it keeps up.',
   );
   const leads = gauge('printraft_leader', '1 where this workstation leads.');
   const term = gauge('printraft_term', 'The term (Raft §5.1); it grows with every election.');

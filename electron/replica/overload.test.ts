@@ -94,9 +94,11 @@ describe('a follower that has fallen behind', () => {
     expect(await shop.settled(slow.running.submit(addPrinter('MK4')))).toEqual(
       new NotApplied('this workstation is still catching up with the others; try again in a moment'),
     );
+    expect(slow.running.status().behindMs).toBeGreaterThan(7_000);
     const answer = slow.running.submit(addPrinter('MINI'));
     catchUp();
     expect(await shop.settled(answer)).toMatchObject({ ok: true });
+    expect(slow.running.status().behindMs).toBe(0);
     expect([leader.printers('MK4'), leader.printers('MINI')]).toEqual([0, 1]);
   });
 });

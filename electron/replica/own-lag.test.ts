@@ -43,3 +43,16 @@ it("stays far while nothing more is heard, and goes by another leader's word fro
   own.now += 4_500;
   expect([lag.isFar, lag.entries]).toEqual([true, 40]);
 });
+
+it('tells, while it is far, when it last had what the leader had', () => {
+  const { own, lag } = follower();
+  for (own.now = 0; own.now <= 20_000; own.now += 500) {
+    own.applied = Math.min(own.now, 8_000);
+    lag.heard(own.now);
+    expect(lag.farMs).toBe(own.now < 13_000 ? 0 : own.now - 8_000);
+  }
+  lag.leaderChanged();
+  lag.heard(20_000);
+  own.now = 30_000;
+  expect(lag.farMs).toBe(22_000);
+});

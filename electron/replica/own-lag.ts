@@ -21,9 +21,12 @@ export class OwnLag {
   readonly #options: OwnLagOptions;
   /** What the leader has said within `FAR_MS`, and last before that; the oldest first. */
   #heard: Readonly<{ at: number; applied: Index }>[] = [];
+  /** When the leader last said something that was then applied here within `FAR_MS`; at first when this replica began. */
+  #keptUpAt: number;
 
   constructor(options: OwnLagOptions) {
     this.#options = options;
+    this.#keptUpAt = options.now();
   }
 
   /** Entries that are known to be committed, and are not applied here. */
@@ -37,20 +40,26 @@ export class OwnLag {
     return this.#options.applied() < this.#leaderBefore(FAR_MS);
   }
 
+  /** While it is far: what the shop changed until so many ms ago is here, and maybe more. Otherwise 0. */
+  get farMs(): number {
+    return this.isFar ? this.#options.now() - this.#keptUpAt : 0;
+  }
+
   /** The leader says that it has applied the log up to there. */
   heard(applied: Index): void {
-    const at = this.#options.now();
+    const [at, here] = [this.#options.now(), this.#options.applied()];
+    this.#keptUpAt = this.#heard.findLast((said) => said.applied <= here)?.at ?? this.#keptUpAt;
     this.#heard = this.#heard.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_MS);
     this.#heard.push({ at, applied });
   }
 
   /**
    * What the one before it said counts no more: nobody would take it back, should that have been lost with its disk.
-   * @param applied what the new one said before it was known to lead
+   * @param applied what the new one said before it was known to lead, if anything
    */
-  leaderChanged(applied: Index = 0): void {
+  leaderChanged(applied?: Index): void {
     this.#heard = [];
-    this.heard(applied);
+    if (applied !== undefined) this.heard(applied);
   }
 
   #leaderBefore(ms: number): Index {

@@ -234,6 +234,7 @@ export class Replica {
       core,
       applied: machine.index,
       lag: this.#parts.lag.entries,
+      behindMs: this.#parts.lag.farMs,
       // Costs something, and few who ask how the node is look at it.
       get digest() {
         return machine.digest;
@@ -344,7 +345,7 @@ export class Replica {
   #leads(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;
     const another = this.#leadership.is(leader, term, this.#clock.monotonic());
-    if (another) this.#parts.lag.leaderChanged(leader === null ? 0 : this.peers.get(leader)?.applied);
+    if (another) this.#parts.lag.leaderChanged(leader === null ? undefined : this.peers.get(leader)?.applied);
     this.#parts.outbox.leaderChanged(another);
     if (this.#leadership.elected !== elected) this.#meters.led();
     this.#options.on.status();

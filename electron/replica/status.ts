@@ -24,6 +24,8 @@ export type ReplicaStatus = Readonly<{
   applied: Index;
   /** Entries that are known to be committed and are not applied here, also those that have not come yet. */
   lag: number;
+  /** Where it is so far behind the leader that it takes no changes (`own-lag.ts`): ms since it last kept up. Otherwise 0. */
+  behindMs: number;
   digest: string;
   founding: Founding | null;
   connected: ReadonlySet<NodeId>;

@@ -85,6 +85,14 @@ describe('the troubles of a shop', () => {
     expect(told).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
   });
 
+  it('say once that this workstation catches up, and where to work meanwhile', () => {
+    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
+    const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
+    expect(told).toEqual([
+      expect.stringMatching(/is catching up with the others\..* at another workstation/),
+    ]);
+  });
+
   it('say where lost changes still are, and do not promise that the shop goes on by itself', () => {
     const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });

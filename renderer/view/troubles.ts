@@ -50,6 +50,7 @@ function ofShop(words: Words, health: Health | null, connection: Connection): re
 function helpOf(words: Words, health: Health): string {
   if (hasFinding(health, 'forked')) return words.t('health.findings.forkedHelp');
   if (hasFinding(health, 'diskHangs')) return words.t('health.findings.diskHangsHelp');
+  if (hasFinding(health, 'behind')) return words.t('health.findings.behindHelp');
   // The sentence itself says what helps.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
   const names = whoHelps(words, health);

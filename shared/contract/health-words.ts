@@ -93,6 +93,7 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(finding.freeBytes) }), help };
     case 'diskHangs':
+    case 'behind':
     case 'folderGone':
     case 'forked':
       return { sentence: t(`health.findings.${code}`), help };
@@ -152,6 +153,7 @@ function readingOnly(words: Words, health: Health): string {
   const { waitingFor } = health;
   if (hasFinding(health, 'forked')) return words.t('health.forked');
   if (hasFinding(health, 'diskHangs')) return words.t('health.diskHangs');
+  if (hasFinding(health, 'behind')) return words.t('health.behind');
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
     return words.t('health.waitingFor', { names: awaited(words, waitingFor) });

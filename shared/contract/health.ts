@@ -5,7 +5,7 @@ import { Lobby, Membership } from './membership.ts';
 
 /**
  * well: at least one voter may fail. degraded: writing works, but no further failure is survived.
- * alone: a shop of one workstation. readingOnly: no majority. starting: not known yet.
+ * alone: a shop of one workstation. readingOnly: nothing can be changed here, mostly for want of a majority. starting: not known yet.
  * noShop: nothing founded or joined here.
  */
 export const Mode = z.enum(['well', 'degraded', 'alone', 'readingOnly', 'starting', 'noShop']);
@@ -50,6 +50,8 @@ export const Finding = z.discriminatedUnion('code', [
   z.object({ code: z.literal('diskHangs') }),
   /** The same, seen from the rest: where. */
   z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
+  /** It takes in what the others write too slowly to answer changes of its own. */
+  z.object({ code: z.literal('behind') }),
   /** The folder of its log was removed or moved while it runs. */
   z.object({ code: z.literal('folderGone') }),
   /** It holds changes that the rest of the shop has lost. */
@@ -73,7 +75,7 @@ export const Health = z.object({
   waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
   /** The workstations hold different records and nobody can tell whose are right: nothing can be changed until then. */
   contradicted: z.boolean(),
-  /** Milliseconds since this workstation last knew itself up to date; 0 while it follows. */
+  /** Milliseconds since this workstation last knew itself up to date; 0 while it keeps up. */
   staleMs: z.number(),
   /** What somebody should read about this workstation itself: its disk, its ports, its clock. */
   findings: z.array(Finding),

@@ -66,6 +66,19 @@ export const MOMENTS: readonly Scene[] = [
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
+    name: 'far-behind',
+    stage: 'busy',
+    screen: 'shop',
+    before: tellHealth((health) => ({
+      ...health,
+      mode: 'readingOnly',
+      staleMs: 20_000,
+      findings: [{ code: 'behind' }],
+      members: health.members.map((member) => (member.self ? { ...member, lag: 41_200 } : member)),
+    })),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
     name: 'just-done',
     stage: 'busy',
     screen: 'filament',

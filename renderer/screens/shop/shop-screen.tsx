@@ -1,6 +1,6 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
 import { membershipWords } from '../../../shared/contract/membership-words.ts';
-import { findingWords } from '../../../shared/contract/health-words.ts';
+import { findingWords, hasFinding } from '../../../shared/contract/health-words.ts';
 import { Trans } from 'react-i18next';
 import { ScreenHead } from '../../parts/screen-head.tsx';
 import { Moment, Since } from '../../parts/time.tsx';
@@ -76,7 +76,7 @@ export function ShopScreen() {
               member={member}
               members={membership === null ? null : members}
               connected={connected}
-              cutOff={health.mode === 'readingOnly'}
+              cutOff={health.mode === 'readingOnly' && !hasFinding(health, 'behind')}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />
           ))}

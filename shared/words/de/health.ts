@@ -22,6 +22,7 @@ export const health: Translation<typeof english> = {
   forked: 'Nur lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
   tooFew: 'Nur lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
   diskHangs: 'Nur lesen: die Festplatte dieses Computers antwortet nicht.',
+  behind: 'Nur lesen: dieser Arbeitsplatz holt auf, was die anderen geändert haben.',
   tooFewDisks: 'Nur lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
   nobodyTells: 'Niemand kann sagen, wessen Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um zu sehen, wessen Daten stimmen.',
@@ -67,6 +68,9 @@ export const health: Translation<typeof english> = {
       'Es geht weiter, sobald sie antwortet. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
     disksHang: 'Auf {{names}} antwortet die Festplatte nicht.',
     disksHangHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
+    behind: 'Dieser Arbeitsplatz ist zu weit im Rückstand, um Änderungen anzunehmen.',
+    behindHelp:
+      'Es geht von selbst weiter; bis dahin an einem anderen Arbeitsplatz arbeiten. Passiert das oft, ist dieser Computer oder sein Netzwerk zu langsam.',
     forked:
       'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:

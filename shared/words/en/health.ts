@@ -19,6 +19,7 @@ export const health = {
   forked: 'Reading only: this workstation holds changes that the others have lost.',
   tooFew: 'Reading only: too few workstations hold the same records.',
   diskHangs: 'Reading only: the disk of this computer does not answer.',
+  behind: 'Reading only: this workstation is catching up with the others.',
   tooFewDisks: 'Reading only: too few workstations can save changes.',
   nobodyTells: 'Nobody can tell whose are right.',
   switchOnToTell: 'Switch on {{names}} to tell whose are right.',
@@ -64,6 +65,9 @@ export const health = {
       'It goes on when the disk does. If that takes long, start this computer again and check its disk.',
     disksHang: 'The disk does not answer on {{names}}.',
     disksHangHelp: 'If it stays so, start the computer there again and check its disk.',
+    behind: 'This workstation is too far behind the others to take changes.',
+    behindHelp:
+      'It goes on by itself; until then work at another workstation. If it happens often, this computer or its network is too slow.',
     forked:
       'The others went on without changes that this workstation has: a data folder was put back from a backup, or a disk was damaged.',
     forkedHelp:
