@@ -3,10 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { NotApplied, OutcomeUnknown } from './errors.ts';
-import { MAX_SENT } from './submissions.ts';
+import { MAX_COMMANDS, MAX_SENT } from './submissions.ts';
 import { openShop } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 import type { WireMessage } from './wire.ts';
+
+const FULL_BATCH = {
+  type: 'batch',
+  commands: Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const),
+} as const;
 
 const isRaft = (message: WireMessage, type: string) =>
   message.type === 'raft' && message.message.type === type;
@@ -30,13 +35,20 @@ describe.each(['who leads', 'who follows'])('while a majority takes long, at %s'
 
   it('only so much is left in doubt, and the rest is certainly not applied', async () => {
     const { shop, running, appended } = await slowShop(8_000);
-    const commands = Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const);
-    const asked = Array.from({ length: 10 }, () => running.submit({ type: 'batch', commands }));
+    const asked = Array.from({ length: 10 }, () => running.submit(FULL_BATCH));
     const errors = await shop.settled(Promise.all(asked.map((one) => one.catch((cause: unknown) => cause))));
     const sent = MAX_SENT / MAX_BATCH;
     const refusal = new NotApplied('too many changes are under way on this workstation; try again');
     expect(errors).toEqual(asked.map((_, n): unknown => (n < sent ? expect.any(OutcomeUnknown) : refusal)));
     expect(appended()).toBe(sent);
+  });
+
+  it('a single change neither waits for batches, nor is refused for them', async () => {
+    const { shop, running } = await slowShop(3_000);
+    const asked = Array.from({ length: MAX_COMMANDS / MAX_BATCH }, () => running.submit(FULL_BATCH));
+    const batches = Promise.allSettled(asked);
+    expect(await shop.settled(running.submit(addPrinter('MK4')))).toMatchObject({ ok: true });
+    await shop.settled(batches);
   });
 });
 

@@ -100,7 +100,7 @@ describe('the writes under way', () => {
     const fitting = MAX_COMMANDS / MAX_BATCH;
     for (let n = 0; n < fitting; n++) void submissions.add(batch, {}, 0);
     for (let seq = 2; seq <= fitting; seq++) submissions.applied(seq, { kind: 'answered', answer }, 0);
-    await expect(submissions.add(command, {}, 0)).rejects.toThrow(NotApplied);
+    await expect(submissions.add(batch, {}, 0)).rejects.toThrow(NotApplied);
     submissions.applied(1, { kind: 'answered', answer }, 0);
     for (let n = 0; n < fitting; n++) void submissions.add(batch, {}, 0);
     expect(submissions.size).toBe(fitting);

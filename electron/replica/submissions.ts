@@ -19,14 +19,15 @@ const OUTCOME_MS = 5_000;
 const RESEND_MS = 1_000;
 
 /**
- * Commands in a window at most, those of batches one by one. The answer to a batch has an id for each, and all answers of a
+ * A batch is refused that would bring a window to more commands than this. Its answer has an id for each, and all answers of a
  * session are one line of a snapshot, which must not outgrow `MAX_LINE_BYTES` (`storage/snapshot-file.ts`).
  */
 export const MAX_COMMANDS = 16_000;
 
 /**
  * Of those so many are sent at a time, and a batch that begins among them: what the shop does well within `OUTCOME_MS`, also if
- * several workstations send as much. The rest waits here, where it can still be refused for certain.
+ * several workstations send as much. Further batches wait here, where they can still be refused for certain. Single commands
+ * are held back by neither bound, only by `WINDOW`: people at their screens do not queue behind a script.
  */
 export const MAX_SENT = 2_000;
 
@@ -81,7 +82,8 @@ export class Submissions {
     const before = this.#commands;
     const commands = command.type === 'batch' ? command.commands.length : 1;
     const after = before + commands;
-    if (this.#next - low >= WINDOW || after - (this.#pending.get(low)?.before ?? before) > MAX_COMMANDS) {
+    const inWindow = after - (this.#pending.get(low)?.before ?? before);
+    if (this.#next - low >= WINDOW || (commands > 1 && inWindow > MAX_COMMANDS)) {
       this.#meters.failed('unavailable');
       return Promise.reject(new NotApplied(TOO_MANY));
     }
@@ -118,7 +120,7 @@ export class Submissions {
     const writes: Forwarded[] = [];
     let ahead = 0;
     for (const pending of this.#pending.values()) {
-      if (ahead >= MAX_SENT) break;
+      if (pending.commands > 1 && ahead >= MAX_SENT) continue;
       ahead += pending.commands;
       if (pending.sentAt !== null) {
         if (now - pending.sentAt < RESEND_MS) continue;
