@@ -8,7 +8,7 @@ import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
 import { type Lap, lap, TIMED } from './stopwatch.ts';
-import { withClients } from './with-clients.ts';
+import { followerOf, withClients } from './with-clients.ts';
 
 /** Long enough for several snapshots. */
 const LOAD_MS = 10_000;
@@ -74,7 +74,7 @@ async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): P
  */
 async function catchUp(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
   const leader = await shop.untilLed();
-  const follower = shop.numbers.find((number) => number !== leader) ?? 1;
+  const follower = followerOf(shop, leader);
   await shop.restart(follower);
   await pause(REST_MS);
   await lap(shop.process(follower));

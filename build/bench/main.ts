@@ -14,6 +14,7 @@ import { leaveNothing } from './leave-nothing.ts';
 import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
+import { overload } from './misfortune/overload.ts';
 import { beginning, type Options, readOptions, usage } from './options.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
@@ -29,6 +30,7 @@ const PARTS: readonly Part[] = [
   failover,
   calm,
   misfortune,
+  overload,
   growth,
   jobs,
   size,

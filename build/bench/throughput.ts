@@ -5,15 +5,20 @@ import { compared, type Loaded, loaded, sideOf } from './loaded.ts';
 import type { Part, Rates } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { warmUp } from './warm-up.ts';
-import { withClients } from './with-clients.ts';
+import { followerOf, withClients } from './with-clients.ts';
 import { share } from './words.ts';
 
-/** What is asked, by how many clients at once, and what multiple of etcd's rate it must and should reach. */
-const LOADS: readonly Readonly<{ operation: Operation; clients: number; must?: number; aim?: number }>[] = [
+/** What is asked, by how many clients at once, where if not at the leader, and what multiple of etcd's rate it must and should reach. */
+type Load = Readonly<{ operation: Asked; clients: number; atFollower?: true; must?: number; aim?: number }>;
+type Asked = Exclude<Operation, 'batch'>;
+
+const LOADS: readonly Load[] = [
   { operation: 'write', clients: 1, must: 0.9, aim: 1.2 },
   { operation: 'write', clients: 16, must: 1.3, aim: 2 },
   { operation: 'write', clients: 64, must: 1.7, aim: 2.5 },
   { operation: 'write', clients: 256, must: 1.7, aim: 3 },
+  { operation: 'write', clients: 1, atFollower: true },
+  { operation: 'write', clients: 64, atFollower: true },
   { operation: 'rest', clients: 64 },
   { operation: 'read', clients: 1 },
   { operation: 'read', clients: 64, must: 2, aim: 3 },
@@ -24,7 +29,7 @@ const LOADS: readonly Readonly<{ operation: Operation; clients: number; must?: n
 const WARM_UP_MS = 700;
 const MS = 3_000;
 
-const NAMES: Readonly<Record<Operation, string>> = {
+const NAMES: Readonly<Record<Asked, string>> = {
   write: 'writes',
   rest: 'writes over REST',
   read: 'linearizable reads',
@@ -44,13 +49,14 @@ export const throughput: Part = {
         const rows = LOADS.map((load) => ({ load, ours: [] as Loaded[], theirs: [] as Loaded[] }));
         for (let round = 1; round <= rounds; round++) {
           for (const { load, ours, theirs } of rows) {
-            const url = shop.url(await shop.untilLed());
+            const leader = await shop.untilLed();
+            const url = shop.url(load.atFollower ? followerOf(shop, leader) : leader);
             const run = `r${round}-${load.operation}-${load.clients}`;
             const times = { warmUpMs: WARM_UP_MS, ms: MS };
             await untilQuiet();
             const done = await clients.order({ kind: 'load', url, run, ...times, ...load });
             ours.push(loaded(done));
-            if (etcd === null || load.operation === 'rest') continue;
+            if (etcd === null || load.operation === 'rest' || load.atFollower) continue;
             await untilQuiet();
             theirs.push(await etcd.load({ ...times, ...load }));
           }
@@ -61,13 +67,13 @@ export const throughput: Part = {
 };
 
 function resultOf(
-  { operation, clients, must, aim }: (typeof LOADS)[number],
+  { operation, clients, atFollower, must, aim }: Load,
   ours: readonly Loaded[],
   theirs: readonly Loaded[],
 ): Rates {
   return {
     kind: 'rates',
-    what: `${NAMES[operation]}, ${clients} client${clients === 1 ? '' : 's'}`,
+    what: `${NAMES[operation]}${atFollower ? ' at a follower' : ''}, ${clients} client${clients === 1 ? '' : 's'}`,
     ...(theirs.length === 0 ? { ours: sideOf(ours) } : compared([ours, theirs])),
     ...(must === undefined ? {} : { must: share(must) }),
     ...(aim === undefined ? {} : { aim: share(aim) }),

@@ -15,3 +15,7 @@ export const withClients = <T>(
       clients.end();
     }
   });
+
+/** The number of one that does not lead; in a shop of one, of that one. */
+export const followerOf = (shop: ShopProcesses, leader: number): number =>
+  shop.numbers.find((number) => number !== leader) ?? leader;

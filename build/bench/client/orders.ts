@@ -20,6 +20,8 @@ export const Orders = z.discriminatedUnion('kind', [
     atMost: z.int().positive().optional(),
     /** Ms from what a client asks to what it asks next; absent: it asks again as soon as it has its answer. */
     everyMs: z.number().positive().optional(),
+    /** Ms that a client waits after it was refused, as `Retry-After` tells it to; absent: it does not wait. */
+    retryAfterMs: z.number().positive().optional(),
   }),
 ]);
 export type Order = z.output<typeof Orders>;

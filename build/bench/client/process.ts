@@ -98,6 +98,7 @@ async function load({
   ms,
   atMost = Infinity,
   everyMs,
+  retryAfterMs,
 }: Extract<Order, { kind: 'load' }>): Promise<Counted> {
   const lines: readonly Line[] =
     operation === 'rest'
@@ -121,8 +122,10 @@ async function load({
       if (fate === 'refused') refused += 1;
       else if (fate === 'unanswered') unanswered += 1;
       else if (now >= begin) latencies.push(answered - now);
-      if (everyMs !== undefined) await pause(now + everyMs - answered);
-      now = everyMs === undefined ? answered : performance.now();
+      const rest =
+        fate === 'refused' && retryAfterMs !== undefined ? retryAfterMs : now + (everyMs ?? 0) - answered;
+      if (rest > 0) await pause(rest);
+      now = rest > 0 ? performance.now() : answered;
     }
   };
   const share = Math.ceil(clients / lines.length);
