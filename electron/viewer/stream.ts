@@ -19,12 +19,47 @@ export const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
 /** Changes kept for a viewer that is still being sent the state. */
 const MAX_KEPT_CHANGES = 20_000;
 
+/** What one viewer is pushed. */
+export type Subscription = Readonly<{
+  /** Ends the stream that there is, and starts another. */
+  renew: () => void;
+  end: () => void;
+}>;
+
 /**
- * Starts the stream: the state at one index in slices, then changes and health, until the returned
- * function is called, the viewer falls behind, or the state is replaced (both end with `reset`).
- * Requests that cancel each other within one turn cost one snapshot of the state, not many.
+ * A stream begins only when the one before it has let go of its state, and all that are asked for meanwhile are one: however often a
+ * viewer subscribes, it holds one copy of the state, and waits for one turn.
  */
-export function streamShop(workstation: Workstation, port: ViewerPort, log: Log): () => void {
+export function createSubscription(workstation: Workstation, port: ViewerPort, log: Log): Subscription {
+  let stream: Stream | null = null;
+  let next: 'none' | 'wanted' | 'unwanted' = 'none';
+  const begin = async () => {
+    await stream?.sent;
+    await ownTurn();
+    stream = next === 'wanted' ? streamShop(workstation, port, log) : null;
+    next = 'none';
+  };
+  return {
+    renew() {
+      stream?.stop();
+      if (next === 'none') void begin();
+      next = 'wanted';
+    },
+    end() {
+      stream?.stop();
+      if (next === 'wanted') next = 'unwanted';
+    },
+  };
+}
+
+/** `sent`: resolves when the state is sent, or no more of it will be. */
+type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
+
+/**
+ * The state at one index in slices, then changes and health, until it is stopped, the viewer falls behind, or the state is
+ * replaced (both end with `reset`).
+ */
+function streamShop(workstation: Workstation, port: ViewerPort, log: Log): Stream {
   let live = true;
   let following = false;
   let kept: ChangeBatch[] = [];
@@ -58,8 +93,6 @@ export function streamShop(workstation: Workstation, port: ViewerPort, log: Log)
   };
 
   const run = async () => {
-    await ownTurn();
-    if (!live) return;
     stops.push(workstation.watch({ changes: onChanges, reset: () => cut('snapshot') }));
     stops.push(workstation.watchHealth((health) => push({ push: 'health', body: health })));
     push({ push: 'health', body: workstation.health() });
@@ -70,8 +103,6 @@ export function streamShop(workstation: Workstation, port: ViewerPort, log: Log)
       first = false;
       if (port.unsent() > WAIT_AT_BYTES) await port.drained();
       await ownTurn();
-      // `live` is changed by the callbacks above while this waits.
-      // eslint-disable-next-line @typescript-eslint/no-unnecessary-condition
       if (!live) return;
     }
     following = true;
@@ -80,11 +111,11 @@ export function streamShop(workstation: Workstation, port: ViewerPort, log: Log)
       push({ push: 'changes', body: { ...batch, from: Math.max(batch.from, index) } });
     }
   };
-  run().catch((error: unknown) => {
+  const sent = run().catch((error: unknown) => {
     stop();
     log('The stream to a viewer failed.', error);
   });
-  return stop;
+  return { stop, sent };
 }
 
 type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;

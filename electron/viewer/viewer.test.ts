@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { createSolo } from '../testing/solo.ts';
 import type { Solo } from '../testing/solo.ts';
@@ -6,6 +7,7 @@ import type { Page, Push, Reply } from '../../shared/contract/protocol.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import { MAX_UNSENT_BYTES, WAIT_AT_BYTES } from './stream.ts';
+import { ownTurn } from './turns.ts';
 import { createViewer, NO_ID } from './viewer.ts';
 
 type Message = Push | Reply;
@@ -211,6 +213,36 @@ describe('a viewer', () => {
     expect(pushes().filter(({ push }) => push === 'state')).toHaveLength(1);
     viewer.close();
     expect(solo.watchers).toBe(0);
+  });
+
+  it('that subscribes again and again keeps nobody else waiting', async () => {
+    const { hello, subscribe } = open(createSolo());
+    hello();
+    for (let n = 0; n < 500; n += 1) subscribe(n);
+    let turns = 0;
+    const counting = (async () => {
+      for (; turns < 10; turns += 1) await nextTurn();
+    })();
+    await ownTurn();
+    expect(turns).toBeLessThan(5);
+    await counting;
+  });
+
+  it('that subscribes again and again, and reads nothing, has the state copied once', async () => {
+    const solo = createSolo();
+    await addPrinter(solo, 'P');
+    const { hello, subscribe, until, pushes, messages, setUnsent } = open(solo);
+    setUnsent(MAX_UNSENT_BYTES * 0.75);
+    hello();
+    for (let n = 0; n < 20; n += 1) {
+      subscribe(n);
+      await ownTurn();
+    }
+    expect(pushes().filter(isPush('state'))).toHaveLength(1);
+    messages.length = 0;
+    setUnsent(0);
+    await until(isDone);
+    expect(mirror(pushes()).tables).toEqual(stateOf(solo));
   });
 
   it('executes: answers, refusals by a rule, and what went wrong', async () => {

@@ -19,7 +19,7 @@ import type { Log } from './log.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
-import { streamShop, WAIT_AT_BYTES } from './stream.ts';
+import { createSubscription, WAIT_AT_BYTES } from './stream.ts';
 
 /** The way back to the viewer. */
 export type ViewerPort = Readonly<{
@@ -66,7 +66,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
   let pending = 0;
   let plans = 0;
   const leaving = new AbortController();
-  let stopStream: (() => void) | null = null;
+  const subscription = createSubscription(workstation, port, log);
   let reading: Promise<unknown> = Promise.resolve();
 
   const reply = (message: Reply) => {
@@ -178,9 +178,8 @@ export function createViewer(workstation: Workstation, build: string, port: View
       fail(id, 'badRequest', describe(subscribe.error));
       return;
     }
-    stopStream?.();
+    subscription.renew();
     succeed(id, {});
-    stopStream = streamShop(workstation, port, log);
   };
 
   return {
@@ -196,8 +195,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
     close() {
       closed = true;
       leaving.abort(new Unavailable('The window is closed.'));
-      stopStream?.();
-      stopStream = null;
+      subscription.end();
     },
   };
 }
