@@ -7,7 +7,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
 import type { Log } from '../viewer/log.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { acceptOnlyJson, answerUnreadable, refuseExpectations } from './door.ts';
+import { acceptOnlyJson, answerUnreadable, ARRIVAL_MS, refuseExpectations } from './door.ts';
 import { refusedFor } from './failures.ts';
 import { pathOf } from './guard.ts';
 import { securityHeaders } from './headers.ts';
@@ -23,7 +23,6 @@ const MAX_BODY_BYTES = 64 * 1024;
 const MAX_PARAMETER = 2048;
 /** Also how many may wait to be accepted: whom the system turns away in a busy moment tries again only after seconds. */
 export const MAX_CONNECTIONS = 1024;
-const REQUEST_TIMEOUT_MS = 30_000;
 const CLOSE_TIMEOUT_MS = 2_000;
 
 /** Our schemas are zod's (`check.ts`). Fastify's own compilers are not even loaded then: they would take some 8 MB. */
@@ -51,7 +50,7 @@ export function createApp(
   };
   const options = {
     bodyLimit: MAX_BODY_BYTES,
-    requestTimeout: REQUEST_TIMEOUT_MS,
+    requestTimeout: ARRIVAL_MS.request,
     forceCloseConnections: 'idle' as const,
     return503OnClosing: false,
     schemaController: { compilersFactory: { buildValidator: noSchemas, buildSerializer: noSchemas } },
@@ -62,7 +61,11 @@ export function createApp(
     clientErrorHandler: answerUnreadable,
   };
   // The guard refuses what has no Host, with a reason.
-  const server = { requireHostHeader: false, IncomingMessage: UpgradingToWebSocket };
+  const server = {
+    requireHostHeader: false,
+    headersTimeout: ARRIVAL_MS.head,
+    IncomingMessage: UpgradingToWebSocket,
+  };
   const app: FastifyInstance =
     tls === null
       ? Fastify({ ...options, http: server })

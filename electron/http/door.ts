@@ -5,10 +5,16 @@ import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { rawRefusal, Refused, refusalBody } from './refused.ts';
 
+/** How long a request may take to come, and its head. Node looks every 30 s. */
+export const ARRIVAL_MS = { request: 60_000, head: 30_000 } as const;
+
 /** By the code of Node's error; everything else is not HTTP. */
 const UNREADABLE: Readonly<Record<string, readonly [status: number, words: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'Path and headers together must be at most 16 KiB'],
-  ERR_HTTP_REQUEST_TIMEOUT: [408, 'The request must arrive within 30 seconds'],
+  ERR_HTTP_REQUEST_TIMEOUT: [
+    408,
+    `The request must arrive within ${ARRIVAL_MS.request / 1_000} seconds, its headers within ${ARRIVAL_MS.head / 1_000}`,
+  ],
 };
 const NOT_HTTP = [400, 'The request must be well-formed HTTP'] as const;
 
