@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { PIECE_BYTES } from './read-in-turns.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
@@ -166,6 +166,22 @@ describe('the console over its WebSocket', () => {
     slow.say({ id: 2, request: 'subscribe', params: {} });
     const { body } = await slow.until(({ push, body: state }) => push === 'state' && state?.done === true);
     expect(body?.index).toBe(served.solo.appliedIndex);
+  });
+
+  it('that asks on and reads nothing is ended, however short its answers are', async () => {
+    const send = vi.spyOn(WebSocket.prototype, 'send');
+    onTestFinished(() => send.mockRestore());
+    const { socket, hello, until } = await connect();
+    hello();
+    await until(({ id }) => id === 0);
+    // The other end of the connection, whose network takes nothing more.
+    const far = (send.mock.contexts as WebSocket[]).find((each) => each !== socket);
+    (far as unknown as { _socket: Socket })._socket.cork();
+    socket.on('error', () => undefined);
+    const closed = new Promise((resolve) => socket.once('close', resolve));
+    for (let n = 0; n < 10_000; n += 1) hello();
+    await closed;
+    expect(send.mock.contexts.filter((each) => each === far).length).toBeLessThan(9_000);
   });
 
   it('leaves nothing behind when it goes', async () => {

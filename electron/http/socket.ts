@@ -17,6 +17,8 @@ const SOCKET_PATH = '/console';
 
 /** A viewer that leaves more than this lying is gone or hostile: its connection is ended. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
+/** What a frame counts beside its bytes: while it waits, its writes and their callbacks are on the heap. */
+const FRAME_BYTES = 1024;
 /** `drained` waits until at most this much is unsent. */
 const DRAINED_BYTES = 128 * 1024;
 const MAX_SOCKETS = 64;
@@ -80,9 +82,10 @@ export function serveSockets(
 }
 
 function serve(socket: WebSocket, stream: Duplex, workstation: Workstation, build: string, log: Log): void {
-  const viewer = createTextViewer(workstation, build, portOf(socket, stream), log);
+  const port = portOf(socket, stream);
+  const viewer = createTextViewer(workstation, build, port, log);
   socket.on('message', (data: Buffer, isBinary: boolean) => {
-    if (socket.bufferedAmount > MAX_BUFFERED_BYTES) {
+    if (port.unsent() + port.unsentFrames() * FRAME_BYTES > MAX_BUFFERED_BYTES) {
       socket.terminate();
       return;
     }
@@ -99,7 +102,8 @@ function serve(socket: WebSocket, stream: Duplex, workstation: Workstation, buil
 }
 
 /** @param stream what the socket's frames leave on */
-function portOf(socket: WebSocket, stream: Duplex): TextPort {
+function portOf(socket: WebSocket, stream: Duplex): TextPort & Readonly<{ unsentFrames: () => number }> {
+  let frames = 0;
   let waiters: (() => void)[] = [];
   const wake = () => {
     for (const waiter of waiters.splice(0)) waiter();
@@ -110,11 +114,14 @@ function portOf(socket: WebSocket, stream: Duplex): TextPort {
     send(text) {
       if (socket.readyState !== socket.OPEN) return;
       inOneWrite(stream);
+      frames += 1;
       socket.send(text, () => {
+        frames -= 1;
         if (isDrained()) wake();
       });
     },
     unsent: () => socket.bufferedAmount,
+    unsentFrames: () => frames,
     drained: () =>
       new Promise((resolve) => {
         if (isDrained()) resolve();
