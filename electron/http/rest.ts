@@ -2,6 +2,8 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Workstation } from '../workstation-interface.ts';
 import { check, checkBody, checkKey } from './check.ts';
+import { createListLine, type InLine } from './list-line.ts';
+import { bodyOf } from './long-answers.ts';
 import { openApi } from './openapi.ts';
 import type { Route } from './route.ts';
 import { ROUTES } from './routes.ts';
@@ -17,12 +19,13 @@ export function isProxied(path: string): boolean {
 
 /** Puts `/api/v1`, the welcome server's calls, their proxied twins and the description on `app`. */
 export function registerRest(app: FastifyInstance, workstation: Workstation, build: string): void {
+  const line = createListLine();
   for (const prefix of ['', PROXY]) {
     for (const route of ROUTES) {
       app.route({
         method: route.method,
         url: prefix + route.path,
-        handler: (request, reply) => answer(route, workstation, request, reply),
+        handler: (request, reply) => answer(route, workstation, line(reply.raw), request, reply),
       });
     }
   }
@@ -33,6 +36,7 @@ export function registerRest(app: FastifyInstance, workstation: Workstation, bui
 async function answer(
   route: Route,
   workstation: Workstation,
+  inLine: InLine,
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
@@ -42,8 +46,11 @@ async function answer(
     body: checkBody(route, request.body),
   };
   const key = route.body === null ? undefined : checkKey(request.headers['idempotency-key']);
-  const outcome = await route.handle({ workstation, key }, input);
+  const outcome = await route.handle({ workstation, key, inLine }, input);
   reply.code(route.status).header('cache-control', 'no-store');
   if ('json' in outcome) return reply.send(outcome.json);
-  return reply.type('application/json; charset=utf-8').send(jsonOf(outcome.list));
+  const json = jsonOf(outcome.list);
+  return reply
+    .type('application/json; charset=utf-8')
+    .send(typeof json === 'string' ? json : bodyOf(reply.raw, json));
 }

@@ -1,12 +1,13 @@
 /** One row of the table of routes: it drives registration, checking and the OpenAPI description. */
 import type { z } from 'zod';
 import type { Workstation } from '../workstation-interface.ts';
+import type { InLine } from './list-line.ts';
 import type { Rows } from './rows.ts';
 
 export type Method = 'GET' | 'POST' | 'PATCH';
 
 /** What a handler works with, beside its checked input. */
-export type Context = Readonly<{ workstation: Workstation; key: string | undefined }>;
+export type Context = Readonly<{ workstation: Workstation; key: string | undefined; inLine: InLine }>;
 
 /** A handler answers with JSON or with a list that may be long; it refuses by throwing. */
 export type Outcome = Readonly<{ json: unknown }> | Readonly<{ list: Rows }>;

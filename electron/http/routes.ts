@@ -7,10 +7,9 @@ import { Refused } from './refused.ts';
 import { grams, invalidId, refusedBy } from './refusals.ts';
 import { route } from './route.ts';
 import type { Context, Outcome, Route } from './route.ts';
-import { oldestFirst, rows } from './rows.ts';
+import { oldestFirst, type Rows, rows } from './rows.ts';
 import * as shapes from './shapes.ts';
 import { leaderOf, peersOf } from './status.ts';
-import { ownTurn } from '../viewer/turns.ts';
 
 const SUCCESS: Outcome = { json: { success: true } };
 
@@ -21,12 +20,14 @@ async function execute({ workstation, key }: Context, input: CommandInput): Prom
   return SUCCESS;
 }
 
-/** The local replica, once it holds every acknowledged write, or at once where that is asked for. */
-async function read({ workstation }: Context, query: z.output<typeof shapes.ReadQuery>) {
+/** A list of the local replica, once that holds every acknowledged write, or at once where that is asked for. */
+async function list(
+  { workstation, inLine }: Context,
+  query: z.output<typeof shapes.ReadQuery>,
+  of: (shop: State) => Rows,
+): Promise<Outcome> {
   if (query.consistency !== 'local') await workstation.barrier();
-  // All that waited for one barrier go on together, and each sorts its list.
-  await ownTurn();
-  return workstation.shop;
+  return { list: await inLine(() => of(workstation.shop)) };
 }
 
 const seconds = (milliseconds: number) => milliseconds / 1000;
@@ -92,14 +93,12 @@ export const ROUTES: readonly Route[] = [
   ),
   route(
     { ...listing, path: '/api/v1/printers', summary: 'List the printers.', answer: answers.PrinterList },
-    async (context, { query }) => {
-      const shop = await read(context, query);
-      return {
-        list: rows(oldestFirst(shop.printers), ({ id, maker, model, retired }) =>
+    (context, { query }) =>
+      list(context, query, (shop) =>
+        rows(oldestFirst(shop.printers), ({ id, maker, model, retired }) =>
           retired ? null : { id, company: maker, model, status: 'Available' },
         ),
-      };
-    },
+      ),
   ),
   route(
     {
@@ -126,15 +125,14 @@ export const ROUTES: readonly Route[] = [
       summary: 'List the spools of filament.',
       answer: answers.FilamentList,
     },
-    async (context, { query }) => {
-      const shop = await read(context, query);
-      // Spool and product of the same moment: a product's colour may be edited while a list is sent.
-      const spools = oldestFirst(shop.spools).map((spool) => ({
-        spool,
-        product: shop.filaments.get(spool.filament),
-      }));
-      return {
-        list: rows(spools, ({ spool, product }) =>
+    (context, { query }) =>
+      list(context, query, (shop) => {
+        // Spool and product of the same moment: a product's colour may be edited while a list is sent.
+        const spools = oldestFirst(shop.spools).map((spool) => ({
+          spool,
+          product: shop.filaments.get(spool.filament),
+        }));
+        return rows(spools, ({ spool, product }) =>
           spool.retired || !product
             ? null
             : {
@@ -144,9 +142,8 @@ export const ROUTES: readonly Route[] = [
                 total_weight: grams(spool.totalMg),
                 remaining_weight: grams(spool.remainingMg),
               },
-        ),
-      };
-    },
+        );
+      }),
   ),
   route(
     {
@@ -175,14 +172,12 @@ export const ROUTES: readonly Route[] = [
       query: shapes.JobsQuery,
       answer: answers.JobList,
     },
-    async (context, { query }) => {
-      const shop = await read(context, query);
-      return {
-        list: rows(oldestFirst(shop.jobs), (job) =>
+    (context, { query }) =>
+      list(context, query, (shop) =>
+        rows(oldestFirst(shop.jobs), (job) =>
           query.status === undefined || job.status === query.status ? tellJob(job, shop) : null,
         ),
-      };
-    },
+      ),
   ),
   route(
     {

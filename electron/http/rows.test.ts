@@ -1,11 +1,10 @@
-import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { jsonOf, oldestFirst, rows } from './rows.ts';
 import { ownTurn } from '../viewer/turns.ts';
 
-const whole = async (json: string | Readable) => (typeof json === 'string' ? json : text(json));
+const whole = async (json: ReturnType<typeof jsonOf>) => (typeof json === 'string' ? json : text(json));
 
 it('tells what JSON.stringify would, less what is left out', async () => {
   for (const count of [0, 1, 499, 500, 501, 1000, 1750]) {

@@ -1,5 +1,4 @@
 /** Long lists as JSON without holding the event loop: a slice, a turn for the others, the next slice. */
-import { Readable } from 'node:stream';
 import { ownTurn } from '../viewer/turns.ts';
 
 /** Entities turned into JSON in one go: well under a millisecond. */
@@ -14,10 +13,10 @@ export function rows<T>(items: readonly T[], row: (item: T) => object | null): R
   return { items, row: row as (item: unknown) => object | null };
 }
 
-/** The JSON array: as one string where it is short, else as a stream. */
-export function jsonOf({ items, row }: Rows): string | Readable {
+/** The JSON array: as one string where it is short, else in pieces. */
+export function jsonOf({ items, row }: Rows): string | AsyncIterable<string> {
   if (items.length <= SLICE) return `[${slice(items, row).join(',')}]`;
-  return Readable.from(chunks(items, row), { objectMode: false });
+  return chunks(items, row);
 }
 
 async function* chunks(items: Rows['items'], row: Rows['row']): AsyncGenerator<string> {

@@ -34,8 +34,10 @@ async function largeShop(unreadMs?: number) {
     return app.close();
   });
   /** Resolves with the head; nothing behind it is read. */
-  const ask = async (path = 'export') => {
-    const [response] = (await once(get(`${url}/api/v2/${path}`), 'response')) as [IncomingMessage];
+  const ask = async (path = 'export', method = 'GET') => {
+    const [response] = (await once(get(`${url}/api/v2/${path}`, { method }), 'response')) as [
+      IncomingMessage,
+    ];
     return response.on('error', () => undefined);
   };
   return { ask, kept };
@@ -59,6 +61,15 @@ it('those that were read to their end leave room', async () => {
     expect(response.statusCode).toBe(200);
     await once(response.resume(), 'end');
   }
+});
+
+it('one of which only the head is asked for is not made', async () => {
+  const { ask, kept } = await largeShop();
+  for (let n = 0; n < 3 * MAX_EXPORTS; n++) {
+    (await ask('export', 'HEAD')).resume();
+    expect(kept.now).toBeLessThanOrEqual(1);
+  }
+  await soon(() => kept.now).toBe(0);
 });
 
 it('one that is not read on is broken off, which its reader can tell', async () => {

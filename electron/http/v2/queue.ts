@@ -7,7 +7,6 @@ import type { Misfit } from '../../../shared/domain/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type Waiting, waitingJobs } from '../../../shared/domain/suggest.ts';
 import { inSlices } from '../../viewer/slices.ts';
-import { ownTurn } from '../../viewer/turns.ts';
 import { badCursor, decode } from './cursor.ts';
 import { PAGING, USUAL } from './list.ts';
 import { queue as order } from './order.ts';
@@ -84,9 +83,8 @@ export const QUEUE: Route = route(
     answer: pageOf(WaitingJob),
     refusals: [],
   },
-  async ({ workstation, query }) => {
+  async ({ workstation, inLine, query }) => {
     await upToDate(workstation, query.consistency);
-    await ownTurn();
-    return { text: await readQueue(workstation.shop, workstation.appliedIndex, query) };
+    return { text: await inLine(() => readQueue(workstation.shop, workstation.appliedIndex, query)) };
   },
 );

@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { type KindName, pageOf, RECORDS } from '../../../shared/contract/v2.ts';
 import { Id } from '../../../shared/domain/text.ts';
-import { ownTurn } from '../../viewer/turns.ts';
 import { KIND_OF, recordOf } from './kinds.ts';
 import { Consistency, listQuery, readPage } from './list.ts';
 import { refusedBy } from './refuse.ts';
@@ -26,11 +25,9 @@ function list(kind: KindName): Route {
   const shapes = { path: `/api/v2/${kind}`, summary: ORDER[kind], params: Nothing };
   return route(
     { ...base, ...shapes, query: listQuery(kind), answer: pageOf(RECORDS[kind]) },
-    async ({ workstation, query }) => {
+    async ({ workstation, inLine, query }) => {
       await upToDate(workstation, query.consistency);
-      // All that waited for one barrier go on together, and each looks at its table.
-      await ownTurn();
-      return { text: await readPage(workstation.shop, workstation.appliedIndex, kind, query) };
+      return { text: await inLine(() => readPage(workstation.shop, workstation.appliedIndex, kind, query)) };
     },
   );
 }

@@ -1,6 +1,7 @@
 /** Puts `/api/v2` on a server: the records, the commands, the events and the description. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Workstation } from '../../workstation-interface.ts';
+import { createListLine, type InLine } from '../list-line.ts';
 import { check, checkBody, checkKey, checkOperator } from './check.ts';
 import { describeV2 } from './describe.ts';
 import { type EventsOptions, registerEvents } from './events.ts';
@@ -22,12 +23,13 @@ export function registerV2(
   build: string,
   { imports, ...options }: EventsOptions & Readonly<{ imports: Room }>,
 ): () => void {
+  const line = createListLine();
   const routes = [...READS, QUEUE, STOCK, ...WRITES];
   for (const route of routes) {
     app.route({
       method: route.method,
       url: route.path,
-      handler: (request, reply) => answer(route, workstation, request, reply),
+      handler: (request, reply) => answer(route, workstation, line(reply.raw), request, reply),
     });
   }
   let description: Promise<string> | null = null;
@@ -44,6 +46,7 @@ export function registerV2(
 async function answer(
   route: Route,
   workstation: Workstation,
+  inLine: InLine,
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
@@ -51,6 +54,7 @@ async function answer(
   const key = isWrite ? checkKey(request.headers['idempotency-key']) : '';
   const { text, headers, status } = await route.handle({
     workstation,
+    inLine,
     key,
     operator: isWrite ? checkOperator(request.headers['operator']) : undefined,
     params: check(route.params, request.params, 'Path'),

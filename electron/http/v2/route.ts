@@ -1,11 +1,14 @@
 /** One row of the tables of `/api/v2`: it drives registration, checking and the description. */
 import type { z } from 'zod';
 import type { Workstation } from '../../workstation-interface.ts';
+import type { InLine } from '../list-line.ts';
 import type { Shapes } from '../route.ts';
 
 /** What a handler works with: input that its own row's schemas let through. */
 export type Call<P, Q, B> = Readonly<{
   workstation: Workstation;
+  /** For whatever looks at a whole table. */
+  inLine: InLine;
   params: P;
   query: Q;
   body: B;

@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { pageOf } from '../../../shared/contract/v2.ts';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
 import { type FilamentStock, isToBuy, stockOf } from '../../../shared/domain/stock.ts';
-import { ownTurn } from '../../viewer/turns.ts';
 import { badCursor, decode } from './cursor.ts';
 import { filterOf, filterShape } from './filters.ts';
 import { PAGING, USUAL } from './list.ts';
@@ -95,9 +94,8 @@ export const STOCK: Route = route(
     answer: pageOf(Stock),
     refusals: [],
   },
-  async ({ workstation, query }) => {
+  async ({ workstation, inLine, query }) => {
     await upToDate(workstation, query.consistency);
-    await ownTurn();
-    return { text: tellStock(workstation.shop, workstation.appliedIndex, query) };
+    return { text: await inLine(() => tellStock(workstation.shop, workstation.appliedIndex, query)) };
   },
 );

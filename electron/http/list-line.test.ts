@@ -1,0 +1,93 @@
+/** Calls for lists that come faster than they are made, whose callers give up, or do not read. */
+import { once } from 'node:events';
+import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { call, serveSolo } from '../testing/http.ts';
+import { ownTurn } from '../viewer/turns.ts';
+import { createListLine, MAX_LISTS } from './list-line.ts';
+import { soon } from './v2/testing/soon.ts';
+
+const ask = (url: string): ClientRequest => get(url, { agent: false }).on('error', () => undefined);
+
+/** A server whose lists, one for each path, are made when the test says so. */
+async function slowLists(unreadMs?: number) {
+  const line = createListLine(unreadMs);
+  const begun = new Map<string, (text: string) => void>();
+  const server = createServer(({ url = '' }, response) => {
+    line(response)(() => new Promise<string>((made) => begun.set(url.slice(1), made))).then(
+      (text) => response.end(text),
+      () => undefined,
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close().closeAllConnections());
+  const caller = async (name: string) => {
+    const request = ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
+    const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
+    await ownTurn();
+    return { request, giveUp: () => (request.destroy(), once(response, 'close')) };
+  };
+  const first = await caller('first');
+  for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
+  await soon(() => begun.size).toBe(MAX_LISTS);
+  return { begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
+}
+
+it('only so many lists are made at a time, the others in the order of their calls', async () => {
+  const { begun, caller, later } = await slowLists();
+  for (const name of ['a', 'b']) await caller(name);
+  expect(later()).toEqual([]);
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['a']);
+  begun.get('a')?.('[]');
+  await soon(later).toEqual(['a', 'b']);
+});
+
+it('none is made for who gave up waiting', async () => {
+  const { begun, caller, later } = await slowLists();
+  await (await caller('a')).giveUp();
+  await caller('b');
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['b']);
+});
+
+it('one that is being made keeps its place when its caller gives up', async () => {
+  const { begun, caller, first, later } = await slowLists();
+  await first.giveUp();
+  await caller('a');
+  await ownTurn();
+  expect(later()).toEqual([]);
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['a']);
+});
+
+it('one that nobody reads is broken off, and leaves its place then', async () => {
+  const { begun, caller, first, later } = await slowLists(300);
+  await caller('a');
+  begun.get('first')?.('x'.repeat(30e6));
+  const [response] = (await once(first.request, 'response')) as [IncomingMessage];
+  await soon(later).toEqual(['a']);
+  await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
+});
+
+describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock'])('%s', (path) => {
+  it('is not made for callers that gave up before the workstation was up to date, nor do they keep a place', async () => {
+    const served = await serveSolo();
+    onTestFinished(() => served.http.close());
+    const barriers: (() => void)[] = [];
+    vi.spyOn(served.solo, 'barrier').mockImplementation(() => new Promise((pass) => barriers.push(pass)));
+    const requests = Array.from({ length: 2 * MAX_LISTS }, () => ask(served.url + path));
+    await soon(() => barriers.length).toBe(requests.length);
+    for (const request of requests) request.destroy();
+    // Once this is answered, the server has seen those go.
+    await call(served, 'GET', '/peers');
+    const { shop } = served.solo;
+    const looks = vi.fn(() => shop);
+    Object.defineProperty(served.solo, 'shop', { get: looks });
+    for (const pass of barriers) pass();
+    expect((await call(served, 'GET', `${path}?consistency=local`)).status).toBe(200);
+    expect(looks).toHaveBeenCalledOnce();
+    expect(served.logged).toEqual([]);
+  });
+});

@@ -1,0 +1,57 @@
+/**
+ * The line in which calls for lists wait. Each list holds a copy of its table while it is made and sent, and all share the turns of
+ * the event loop: begun all at once, none would end before its caller gives up and asks anew. The line is as long as there are
+ * connections at most, since whoever closes theirs leaves it.
+ */
+import type { ServerResponse } from 'node:http';
+import { ownTurn } from '../viewer/turns.ts';
+import { Unavailable } from '../workstation-interface.ts';
+import { breakOffUnread, whenOver } from './long-answers.ts';
+
+/** So many are made or sent at a time. */
+export const MAX_LISTS = 16;
+
+/**
+ * Resolves with what `make` gives, which is called once there is room and in a turn of its own. Rejects with Unavailable where the
+ * caller has gone before that.
+ */
+export type InLine = <T>(make: () => T | Promise<T>) => Promise<T>;
+
+/** @returns how the list for a response gets into the line; it has its place until it is made and the response is over */
+export function createListLine(unreadMs?: number): (response: ServerResponse) => InLine {
+  const waiting = new Set<() => void>();
+  let inside = 0;
+  const admit = () => {
+    for (const enter of waiting) {
+      if (inside >= MAX_LISTS) return;
+      waiting.delete(enter);
+      inside += 1;
+      enter();
+    }
+  };
+  const leave = () => {
+    inside -= 1;
+    admit();
+  };
+  const untilRoom = (over: Promise<unknown>) =>
+    new Promise<void>((enter, reject) => {
+      void over.then(() => waiting.delete(enter) && reject(gone()));
+      waiting.add(enter);
+      admit();
+    });
+
+  return (response) => async (make) => {
+    const over = new Promise<void>((resolve) => whenOver(response, resolve));
+    await untilRoom(over);
+    try {
+      await ownTurn();
+      if (response.destroyed) throw gone();
+      return await make();
+    } finally {
+      breakOffUnread(response, unreadMs);
+      void over.then(leave);
+    }
+  };
+}
+
+const gone = () => new Unavailable('the caller has gone');
