@@ -107,6 +107,28 @@ describe('many files at once', () => {
     await soon(async () => (await bring('printers', CSV)).status).toBe(200);
   });
 
+  it('keep their room for as long as they are held, though their senders have left', async () => {
+    const barriers: (() => void)[] = [];
+    const barrier = vi.spyOn(served.solo, 'barrier');
+    barrier.mockImplementation(() => new Promise((pass) => barriers.push(pass)));
+    const senders = Array.from({ length: MAX_IMPORTS }, () =>
+      request(`${served.url}/api/v2/import/printers?dryRun=true`, {
+        method: 'POST',
+        headers: { 'content-type': 'text/csv' },
+      })
+        .on('error', () => undefined)
+        .end('ID,Maker,Model\n'),
+    );
+    await soon(() => barriers.length).toBe(MAX_IMPORTS);
+    barrier.mockRestore();
+    for (const sender of senders) sender.destroy();
+    // Once this is answered, the server has seen those go.
+    await call(served, 'GET', '/peers');
+    expect(await lookedAt(served)).toBe(503);
+    for (const pass of barriers) pass();
+    await soon(() => lookedAt(served)).toBe(200);
+  });
+
   it('find one room behind all doors of a workstation', async () => {
     const imports = createRoom(1);
     const doors = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);

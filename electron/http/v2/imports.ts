@@ -3,7 +3,7 @@
  * changed and wrong, and changes nothing; so do errors.
  */
 import { Buffer } from 'node:buffer';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
 import type { ImportAnswer } from '../../../shared/contract/imports.ts';
@@ -12,6 +12,7 @@ import { kindSteps } from '../../../shared/transfer/file.ts';
 import { planFile, toldOf } from '../../viewer/plan-file.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
+import { whenOver } from '../long-answers.ts';
 import { Refused } from '../refused.ts';
 import { check, checkKey, checkOperator } from './check.ts';
 import { bringIn } from './import-once.ts';
@@ -44,37 +45,44 @@ export function registerImports(app: FastifyInstance, workstation: Workstation, 
       { parseAs: 'buffer', bodyLimit: MAX_UPLOAD_BYTES },
       (_request, body, taken) => taken(null, body),
     );
-    // Before the file is taken in: it is most of the memory that an import takes.
-    child.addHook('onRequest', (_request, reply, next) => {
+    const work = new WeakMap<FastifyRequest, Promise<Told>>();
+    // From before the file is taken in until it is let go, which may be after its sender has left: it is most of an import's memory.
+    child.addHook('onRequest', (request, reply, next) => {
       const leave = room.enter();
-      if (leave !== null) reply.raw.once('close', leave);
+      if (leave !== null) whenOver(reply.raw, () => void Promise.allSettled([work.get(request)]).then(leave));
       next(leave === null ? full() : undefined);
     });
     child.setErrorHandler((error) => {
       throw inWords(error);
     });
-    child.post(IMPORT_PATH, { bodyLimit: MAX_UPLOAD_BYTES }, async (request, reply): Promise<Told> => {
-      const { what } = check(ImportParams, request.params, 'Path');
-      const dryRun = check(ImportQuery, request.query, 'Query').dryRun === 'true';
-      const key = dryRun ? '' : checkKey(request.headers['idempotency-key']);
-      const operator = checkOperator(request.headers['operator']);
-      const bytes = request.body;
-      if (!Buffer.isBuffer(bytes)) throw new Refused(400, 'The body must be a file.');
-      const leaving = new AbortController();
-      reply.raw.once('close', () => leaving.abort(new Refused(503, 'Whoever sent the file has left.')));
-      const { signal } = leaving;
-      const kind = what === 'auto' ? await recognised(bytes, signal) : what;
-      reply.header('cache-control', 'no-store');
-      if (!dryRun) {
-        const done = await bringIn({ workstation, kind, bytes, key, operator, signal });
-        return { kind, applied: true, ...toldOf(done) };
-      }
-      await workstation.barrier();
-      const plan = await planFile(kind, bytes, workstation.shop, signal);
-      return { kind, applied: false, ...toldOf(plan) };
+    child.post(IMPORT_PATH, { bodyLimit: MAX_UPLOAD_BYTES }, (request, reply) => {
+      const told = answer(workstation, request, reply);
+      work.set(request, told);
+      return told;
     });
     done();
   });
+}
+
+async function answer(workstation: Workstation, request: FastifyRequest, reply: FastifyReply): Promise<Told> {
+  const { what } = check(ImportParams, request.params, 'Path');
+  const dryRun = check(ImportQuery, request.query, 'Query').dryRun === 'true';
+  const key = dryRun ? '' : checkKey(request.headers['idempotency-key']);
+  const operator = checkOperator(request.headers['operator']);
+  const bytes = request.body;
+  if (!Buffer.isBuffer(bytes)) throw new Refused(400, 'The body must be a file.');
+  const leaving = new AbortController();
+  whenOver(reply.raw, () => leaving.abort(new Refused(503, 'Whoever sent the file has left.')));
+  const { signal } = leaving;
+  const kind = what === 'auto' ? await recognised(bytes, signal) : what;
+  reply.header('cache-control', 'no-store');
+  if (!dryRun) {
+    const done = await bringIn({ workstation, kind, bytes, key, operator, signal });
+    return { kind, applied: true, ...toldOf(done) };
+  }
+  await workstation.barrier();
+  const plan = await planFile(kind, bytes, workstation.shop, signal);
+  return { kind, applied: false, ...toldOf(plan) };
 }
 
 /** @throws Refused 422 where that is nothing, or could be several things */
