@@ -202,6 +202,10 @@ describe('a workstation that is too far behind to take changes', () => {
     expect(behind()).toMatchObject({ mode: 'readingOnly', findings: [{ code: 'behind' }], staleMs: 7_000 });
   });
 
+  it('takes nothing from what the shop has to spare', () => {
+    expect(behind().mayFail).toBe(1);
+  });
+
   it.each([{ stalled: true }, { forked: true }, { split: true }, { reachableVoters: 1 }])(
     'does not promise to catch up where it cannot: %o',
     (worse) => expect(behind(worse).findings).not.toContainEqual({ code: 'behind' }),

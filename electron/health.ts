@@ -43,7 +43,7 @@ export function healthOf(knowledge: Knowledge): Health {
     mode,
     shop,
     members,
-    mayFail: mode === 'readingOnly' ? 0 : Math.max(0, reachableVoters - majority),
+    mayFail: mode === 'readingOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
     waitingFor:
       reachableVoters < majority
         ? { count: majority - reachableVoters, names: silent.map((member) => member.name) }

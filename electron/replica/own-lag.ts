@@ -40,7 +40,7 @@ export class OwnLag {
     return this.#options.applied() < this.#leaderBefore(FAR_MS);
   }
 
-  /** While it is far: what the shop changed until so many ms ago is here, and maybe more. Otherwise 0. */
+  /** While it is far: ms since it last kept up, or since it began if it never has. Otherwise 0. */
   get farMs(): number {
     return this.isFar ? this.#options.now() - this.#keptUpAt : 0;
   }
