@@ -8,20 +8,25 @@ import { ownTurn } from '../viewer/turns.ts';
 import { createListLine, MAX_LISTS } from './list-line.ts';
 import { soon } from './v2/testing/soon.ts';
 
-const ask = (url: string): ClientRequest => get(url, { agent: false }).on('error', () => undefined);
+/** More than the buffers of a connection take. */
+const LARGE = Buffer.alloc(30e6);
+
+/** Nothing of the answer is read. */
+const ask = (url: string): ClientRequest =>
+  get(url, { agent: false }, () => undefined).on('error', () => undefined);
 
 /** A server whose lists, one for each path, are made when the test says so. */
 async function slowLists(unreadMs?: number) {
   const line = createListLine(unreadMs);
-  const begun = new Map<string, (text: string) => void>();
+  const begun = new Map<string, (text: string | Buffer) => void>();
   const server = createServer(({ url = '' }, response) => {
-    line(response)(() => new Promise<string>((made) => begun.set(url.slice(1), made))).then(
+    line(response)(() => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
       (text) => response.end(text),
       () => undefined,
     );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   const caller = async (name: string) => {
     const request = ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
     const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
@@ -65,10 +70,17 @@ it('one that is being made keeps its place when its caller gives up', async () =
 it('one that nobody reads is broken off, and leaves its place then', async () => {
   const { begun, caller, first, later } = await slowLists(300);
   await caller('a');
-  begun.get('first')?.('x'.repeat(30e6));
+  begun.get('first')?.(LARGE);
   const [response] = (await once(first.request, 'response')) as [IncomingMessage];
   await soon(later).toEqual(['a']);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
+});
+
+it('where nobody reads any of them, who waits does so for seconds only', async () => {
+  const { begun, caller, later } = await slowLists();
+  for (const made of begun.values()) made(LARGE);
+  await caller('a');
+  await expect.poll(later, { timeout: 10_000 }).toEqual(['a']);
 });
 
 describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock'])('%s', (path) => {

@@ -6,10 +6,12 @@
 import type { ServerResponse } from 'node:http';
 import { ownTurn } from '../viewer/turns.ts';
 import { Unavailable } from '../workstation-interface.ts';
-import { breakOffUnread, whenOver } from './long-answers.ts';
+import { breakOffUnread, whenOver, whenUnread } from './long-answers.ts';
 
 /** So many are made or sent at a time. */
 export const MAX_LISTS = 16;
+/** Where all of them have not been read on for so long, and somebody waits, they are broken off. One place keeps the line going. */
+const STUCK_MS = 2_000;
 
 /**
  * Resolves with what `make` gives, which is called once there is room and in a turn of its own. Rejects with Unavailable where the
@@ -20,8 +22,10 @@ export type InLine = <T>(make: () => T | Promise<T>) => Promise<T>;
 /** @returns how the list for a response gets into the line; it has its place until it is made and the response is over */
 export function createListLine(unreadMs?: number): (response: ServerResponse) => InLine {
   const waiting = new Set<() => void>();
+  const stuck = new Set<ServerResponse>();
   let inside = 0;
   const admit = () => {
+    if (waiting.size > 0 && stuck.size === MAX_LISTS) for (const response of stuck) response.destroy();
     for (const enter of waiting) {
       if (inside >= MAX_LISTS) return;
       waiting.delete(enter);
@@ -29,7 +33,16 @@ export function createListLine(unreadMs?: number): (response: ServerResponse) =>
       enter();
     }
   };
-  const leave = () => {
+  const watch = (response: ServerResponse) => {
+    breakOffUnread(response, unreadMs);
+    response.on('drain', () => stuck.delete(response));
+    whenUnread(response, STUCK_MS, () => {
+      stuck.add(response);
+      admit();
+    });
+  };
+  const leave = (response: ServerResponse) => {
+    stuck.delete(response);
     inside -= 1;
     admit();
   };
@@ -48,8 +61,8 @@ export function createListLine(unreadMs?: number): (response: ServerResponse) =>
       if (response.destroyed) throw gone();
       return await make();
     } finally {
-      breakOffUnread(response, unreadMs);
-      void over.then(leave);
+      watch(response);
+      void over.then(() => leave(response));
     }
   };
 }

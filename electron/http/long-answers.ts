@@ -11,11 +11,16 @@ export function whenOver(response: ServerResponse, then: () => void): void {
   else response.once('close', then);
 }
 
-/** Closes the connection once `response` has waited for `ms` without being read on. */
-export function breakOffUnread(response: ServerResponse, ms: number = UNREAD_MS): void {
-  const timer = setTimeout(() => (response.writableLength > 0 ? response.destroy() : timer.refresh()), ms);
+/** Calls `then` each time that `response` has waited for `ms` without being read on. */
+export function whenUnread(response: ServerResponse, ms: number, then: () => void): void {
+  const timer = setTimeout(() => (response.writableLength > 0 ? then() : timer.refresh()), ms);
   response.on('drain', () => timer.refresh());
   whenOver(response, () => clearTimeout(timer));
+}
+
+/** Closes its connection then. */
+export function breakOffUnread(response: ServerResponse, ms: number = UNREAD_MS): void {
+  whenUnread(response, ms, () => response.destroy());
 }
 
 /** The body of `response`, made only as long as that lasts: for HEAD Fastify answers at once, and would then have all of it made. */

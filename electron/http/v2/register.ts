@@ -32,9 +32,10 @@ export function registerV2(
       handler: (request, reply) => answer(route, workstation, line(reply.raw), request, reply),
     });
   }
-  let description: Promise<string> | null = null;
+  // As bytes, which all who are sent it share.
+  let description: Promise<Buffer> | null = null;
   app.get(OPENAPI_PATH, async (_request, reply) => {
-    description ??= describeV2(build);
+    description ??= describeV2(build).then((text) => Buffer.from(text));
     return sendJson(reply, await description);
   });
   const closeEvents = registerEvents(app, workstation, options);
@@ -65,6 +66,6 @@ async function answer(
   return sendJson(reply, text);
 }
 
-function sendJson(reply: FastifyReply, text: string): FastifyReply {
+function sendJson(reply: FastifyReply, text: string | Buffer): FastifyReply {
   return reply.type('application/json; charset=utf-8').send(text);
 }
