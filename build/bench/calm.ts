@@ -4,6 +4,7 @@ import type { LanShop } from './lan/lan-shop.ts';
 import { onLan } from './lan/on-lan.ts';
 import type { Figure, Part } from './part.ts';
 import { spread } from './spread.ts';
+import { followerOf } from './with-clients.ts';
 
 /** Shares of the packets. */
 const LOSSES = [0.02, 0.1] as const;
@@ -44,7 +45,7 @@ export const calm: Part = {
         const what = `${who} out of reach for ${ms.toLocaleString('en')} ms or more`;
         await count(`elections with ${what}`, async () => {
           const leader = await shop.untilLed();
-          const other = shop.numbers.find((number) => number !== leader) ?? leader;
+          const other = followerOf(shop, leader);
           const one = who === 'the leader' ? leader : other;
           const begun = performance.now();
           shop.cutOff(one);

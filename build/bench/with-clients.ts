@@ -17,5 +17,5 @@ export const withClients = <T>(
   });
 
 /** The number of one that does not lead; in a shop of one, of that one. */
-export const followerOf = (shop: ShopProcesses, leader: number): number =>
+export const followerOf = (shop: Readonly<{ numbers: readonly number[] }>, leader: number): number =>
   shop.numbers.find((number) => number !== leader) ?? leader;
