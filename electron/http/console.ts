@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
+import { breakOffUnread } from './long-answers.ts';
 
 /** Serves `directory`; where there is no console in it, `/` says how to make one. */
 export async function registerConsole(app: FastifyInstance, directory: string | null): Promise<void> {
@@ -14,7 +15,16 @@ export async function registerConsole(app: FastifyInstance, directory: string | 
     );
     return;
   }
-  await app.register(fastifyStatic, {
+  await app.register((files) => serveFiles(files, directory));
+}
+
+/** @param files a context of their own: its hook is for them alone */
+async function serveFiles(files: FastifyInstance, directory: string): Promise<void> {
+  files.addHook('onRequest', (_request, reply, done) => {
+    breakOffUnread(reply.raw);
+    done();
+  });
+  await files.register(fastifyStatic, {
     root: directory,
     cacheControl: false,
     dotfiles: 'ignore',

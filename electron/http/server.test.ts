@@ -1,10 +1,14 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { get, type IncomingMessage, type ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { call, forge, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
+import { UNREAD_MS } from './long-answers.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
 import { createRoom } from './v2/room.ts';
 
@@ -137,5 +141,26 @@ describe('the console', () => {
     // The files do not hide the calls.
     expect((await call(served, 'GET', '/api/v1/jobs')).body).toEqual([]);
     expect((await call(served, 'GET', '/peers')).status).toBe(200);
+  });
+
+  it('is broken off for who reads no more of it', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'console-'));
+    cleanups.push(() => rmSync(directory, { recursive: true }), vi.useRealTimers);
+    // More than the buffers of a connection take.
+    writeFileSync(join(directory, 'index.html'), Buffer.alloc(30e6));
+    const { url } = await serve(directory);
+    const answering = new Promise<ServerResponse>((resolve) => {
+      const started = (message: unknown) => resolve((message as { response: ServerResponse }).response);
+      subscribe('http.server.request.start', started);
+      cleanups.push(() => unsubscribe('http.server.request.start', started));
+    });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const [page] = (await once(get(url, { agent: false }), 'response')) as [IncomingMessage];
+    const response = await answering;
+    await vi.waitFor(() => {
+      vi.advanceTimersByTime(UNREAD_MS);
+      expect(response.destroyed).toBe(true);
+    }, 5_000);
+    await expect(once(page.resume(), 'end')).rejects.toThrow('aborted');
   });
 });
