@@ -6,7 +6,9 @@ export const share = (value: number): string => `${value.toFixed(2)} ×`;
 
 const rate = ({ median, least, most }: Spread) =>
   `${Math.round(median)}/s (${Math.round(least)}–${Math.round(most)})`;
-const latencies = ({ p50, p99 }: Side) => `${ms(p50.median)} / ${ms(p99.median)}`;
+/** There are none where a load got nothing done. */
+const latencies = ({ p50, p99 }: Side) =>
+  Number.isNaN(p50.most) ? '' : `${ms(p50.median)} / ${ms(p99.median)}`;
 
 const failures = ({ refused, unanswered }: Side) =>
   (refused === 0 ? '' : `, ${refused} refused`) + (unanswered === 0 ? '' : `, ${unanswered} unanswered`);

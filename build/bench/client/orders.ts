@@ -7,6 +7,15 @@ export const Orders = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('lay'), url: z.url() }),
   /** Write until something is acknowledged; `run` as below. */
   z.object({ kind: z.literal('first'), url: z.url(), run: z.string().min(1).max(24) }),
+  /** Each client asks for all spools over REST, and anew as soon as it has them or has waited for `patienceMs`. */
+  z.object({
+    kind: z.literal('list'),
+    url: z.url(),
+    clients: z.int().positive(),
+    patienceMs: z.int().positive(),
+    warmUpMs: z.number(),
+    ms: z.number(),
+  }),
   z.object({
     kind: z.literal('load'),
     url: z.url(),

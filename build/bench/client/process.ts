@@ -34,6 +34,8 @@ function carryOut(order: Order): Promise<Partial<Counted>> {
       return lay(order.url);
     case 'first':
       return first(order);
+    case 'list':
+      return list(order);
     case 'load':
       return load(order);
   }
@@ -83,6 +85,36 @@ async function first({ url, run }: Extract<Order, { kind: 'first' }>): Promise<P
   }
   line.close();
   return {};
+}
+
+/** Lists that were given up count as `unanswered`. */
+async function list({
+  url,
+  clients,
+  patienceMs,
+  warmUpMs,
+  ms,
+}: Extract<Order, { kind: 'list' }>): Promise<Counted> {
+  const latencies: number[] = [];
+  let [refused, unanswered] = [0, 0];
+  const begin = performance.now() + warmUpMs;
+  const end = begin + ms;
+  const client = async (_: unknown, nth: number) => {
+    // Programs do not give up in step.
+    await pause((nth * patienceMs) / clients);
+    for (let now = performance.now(); now < end; now = performance.now()) {
+      try {
+        const answer = await fetch(`${url}/api/v1/filaments`, { signal: AbortSignal.timeout(patienceMs) });
+        await answer.arrayBuffer();
+        if (!answer.ok) refused += 1;
+        else if (now >= begin) latencies.push(performance.now() - now);
+      } catch {
+        unanswered += 1;
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: clients }, client));
+  return { latencies: Float64Array.from(latencies), seconds: ms / 1_000, refused, unanswered };
 }
 
 /** Runs on from one load to the next: asked for again, the same changes would change nothing. */

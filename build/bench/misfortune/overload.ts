@@ -2,16 +2,16 @@
  * More is asked of a shop than it can do, at all of its workstations: in turns with as much as it can do. It should get as much done,
  * refuse the rest for certain, and still take what a person changes meanwhile.
  */
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ShopProcesses } from '../../../electron/testing/shop-processes.ts';
 import { type Clients, startClients } from '../client/clients.ts';
-import { BATCHED } from '../client/operations.ts';
-import type { Done } from '../client/orders.ts';
+import { BATCHED, SPOOLS } from '../client/operations.ts';
+import type { Done, Order } from '../client/orders.ts';
+import { memory, REST_MS } from '../cost.ts';
 import { inTurns } from '../in-turns.ts';
 import { compared, type Loaded, loaded } from '../loaded.ts';
-import { metricsOf } from '../metrics-of.ts';
 import type { Part, Result } from '../part.ts';
 import { untilQuiet } from '../quiet.ts';
-import { figureOf } from '../spread.ts';
 import { warmUp } from '../warm-up.ts';
 import { followerOf, withClients } from '../with-clients.ts';
 
@@ -19,7 +19,6 @@ import { followerOf, withClients } from '../with-clients.ts';
 const [FEW, MANY] = [4, 150];
 /** Longer than a change waits for its outcome, so that whatever piles up has. */
 const TIME = { warmUpMs: 2_000, ms: 10_000 } as const;
-const SCRIPT = { kind: 'load', operation: 'batch', retryAfterMs: 1_000, ...TIME } as const;
 const PERSON = {
   kind: 'load',
   operation: 'write',
@@ -29,9 +28,30 @@ const PERSON = {
   ...TIME,
 } as const;
 
+/** What scripts do. */
+type Load = Readonly<{ what: string; order: (url: string, clients: number, run: string) => Order }>;
+const LOADS: readonly Load[] = [
+  {
+    what: `ask for a list of ${SPOOLS} spools and give up after a second`,
+    order: (url, clients) => ({ kind: 'list', url, clients, patienceMs: 1_000, ...TIME }),
+  },
+  {
+    what: `send batches of ${BATCHED} changes`,
+    order: (url, clients, run) => ({
+      kind: 'load',
+      operation: 'batch',
+      url,
+      clients,
+      run,
+      retryAfterMs: 1_000,
+      ...TIME,
+    }),
+  },
+];
+
 export const overload: Part = {
   name: 'overload',
-  minutes: 4,
+  minutes: 8,
   onlyByName: true,
   measure: ({ rounds }) =>
     withClients({}, async (shop, person) => {
@@ -40,7 +60,10 @@ export const overload: Part = {
       await warmUp(person, leader);
       const scripts = new Map(shop.numbers.map((number) => [number, startClients()]));
       try {
-        return await flooded(shop, scripts, person, rounds);
+        const results: Result[] = [];
+        for (const load of LOADS) results.push(...(await flooded(shop, load, scripts, person, rounds)));
+        await pause(REST_MS);
+        return [...results, await memory(shop, `${REST_MS / 1_000} s after that`)];
       } finally {
         for (const clients of scripts.values()) clients.end();
       }
@@ -52,6 +75,7 @@ type Turn = Readonly<{ scripts: Loaded; person: Loaded }>;
 /** @param scripts by the number of the workstation that they write to */
 async function flooded(
   shop: ShopProcesses,
+  load: Load,
   scripts: ReadonlyMap<number, Clients>,
   person: Clients,
   rounds: number,
@@ -62,7 +86,7 @@ async function flooded(
     const [byHand, ...scripted] = await Promise.all([
       person.order({ ...PERSON, url: shop.url(follower) }),
       ...[...scripts].map(([number, each]) =>
-        each.order({ ...SCRIPT, url: shop.url(number), run: `script-${number}`, clients }),
+        each.order(load.order(shop.url(number), clients, `script-${number}`)),
       ),
     ]);
     return { scripts: loaded(together(scripted)), person: loaded(byHand) };
@@ -78,12 +102,10 @@ async function flooded(
     beside: `${FEW * scripts.size} scripts`,
     ...compared([many.map((each) => each[who]), few.map((each) => each[who])]),
   });
-  const metrics = await Promise.all(shop.numbers.map((number) => metricsOf(shop.url(number))));
-  const memory = metrics.map(({ residentBytes }) => residentBytes / 2 ** 20);
   return [
-    rates(`${MANY * scripts.size} scripts send batches of ${BATCHED} changes`, 'scripts'),
+    rates(`${MANY * scripts.size} scripts ${load.what}`, 'scripts'),
     rates('a person changes a spool meanwhile, at a follower', 'person'),
-    figureOf('memory afterwards: overload', 'MB', memory),
+    await memory(shop, `right after scripts ${load.what}`),
   ];
 }
 
