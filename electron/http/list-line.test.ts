@@ -3,7 +3,9 @@ import { once } from 'node:events';
 import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createSwitchboard } from '../switchboard.ts';
 import { call, serveSolo } from '../testing/http.ts';
+import { createSolo } from '../testing/solo.ts';
 import { ownTurn } from '../viewer/turns.ts';
 import { createListLine, MAX_LISTS } from './list-line.ts';
 import { soon } from './v2/testing/soon.ts';
@@ -17,12 +19,13 @@ const ask = (url: string): ClientRequest =>
 
 /** A server whose lists, one for each path, are made when the test says so. */
 async function slowLists(unreadMs?: number) {
-  const line = createListLine(unreadMs);
+  const workstation = createSwitchboard(createSolo());
+  const line = createListLine(workstation, unreadMs);
   const begun = new Map<string, (text: string | Buffer) => void>();
   const server = createServer(({ url = '' }, response) => {
     line(response)(() => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
       (text) => response.end(text),
-      () => undefined,
+      (cause: Error) => response.writeHead(503, cause.name).end(),
     );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -36,7 +39,7 @@ async function slowLists(unreadMs?: number) {
   const first = await caller('first');
   for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
   await soon(() => begun.size).toBe(MAX_LISTS);
-  return { begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
+  return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
 it('only so many lists are made at a time, the others in the order of their calls', async () => {
@@ -65,6 +68,16 @@ it('one that is being made keeps its place when its caller gives up', async () =
   expect(later()).toEqual([]);
   begun.get('first')?.('[]');
   await soon(later).toEqual(['a']);
+});
+
+it('none is made of other records than it was asked of, as when the workstation has left its shop', async () => {
+  const { workstation, begun, caller, later } = await slowLists();
+  const answered = once((await caller('before')).request, 'response');
+  workstation.connect(createSolo());
+  await caller('after');
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['after']);
+  expect(await answered).toMatchObject([{ statusMessage: 'Unavailable' }]);
 });
 
 it('one that nobody reads is broken off, and leaves its place then', async () => {

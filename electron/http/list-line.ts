@@ -5,7 +5,7 @@
  */
 import type { ServerResponse } from 'node:http';
 import { ownTurn } from '../viewer/turns.ts';
-import { Unavailable } from '../workstation-interface.ts';
+import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { breakOffUnread, whenOver, whenUnread } from './long-answers.ts';
 
 /** So many are made or sent at a time. */
@@ -15,12 +15,15 @@ const STUCK_MS = 2_000;
 
 /**
  * Resolves with what `make` gives, which is called once there is room and in a turn of its own. Rejects with Unavailable where the
- * caller has gone before that.
+ * caller has gone before that, or the records were replaced: those of a workstation that has left its shop are empty.
  */
 export type InLine = <T>(make: () => T | Promise<T>) => Promise<T>;
 
 /** @returns how the list for a response gets into the line; it has its place until it is made and the response is over */
-export function createListLine(unreadMs?: number): (response: ServerResponse) => InLine {
+export function createListLine(
+  workstation: Pick<Workstation, 'watch'>,
+  unreadMs?: number,
+): (response: ServerResponse) => InLine {
   const waiting = new Set<() => void>();
   const stuck = new Set<ServerResponse>();
   let inside = 0;
@@ -55,10 +58,14 @@ export function createListLine(unreadMs?: number): (response: ServerResponse) =>
 
   return (response) => async (make) => {
     const over = new Promise<void>((resolve) => whenOver(response, resolve));
+    const replaced = new AbortController();
+    const reset = () => replaced.abort(new Unavailable('the records were replaced meanwhile'));
+    void over.then(workstation.watch({ changes: () => undefined, reset }));
     await untilRoom(over);
     try {
       await ownTurn();
       if (response.destroyed) throw gone();
+      replaced.signal.throwIfAborted();
       return await make();
     } finally {
       watch(response);

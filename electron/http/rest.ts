@@ -19,7 +19,7 @@ export function isProxied(path: string): boolean {
 
 /** Puts `/api/v1`, the welcome server's calls, their proxied twins and the description on `app`. */
 export function registerRest(app: FastifyInstance, workstation: Workstation, build: string): void {
-  const line = createListLine();
+  const line = createListLine(workstation);
   for (const prefix of ['', PROXY]) {
     for (const route of ROUTES) {
       app.route({

@@ -23,7 +23,7 @@ export function registerV2(
   build: string,
   { imports, ...options }: EventsOptions & Readonly<{ imports: Room }>,
 ): () => void {
-  const line = createListLine();
+  const line = createListLine(workstation);
   const routes = [...READS, QUEUE, STOCK, ...WRITES];
   for (const route of routes) {
     app.route({
