@@ -24,6 +24,13 @@ describe('the gate', () => {
     expect(gate.admit('10.0.1.1', 100)).toBe('admitted');
   });
 
+  it('admits as many records, not packets, where those are large', () => {
+    const gate = new FloodGate();
+    expect(admitted(Array.from({ length: 64 }, () => gate.admit('10.0.0.66', 0, 192)))).toBe(3);
+    const flood = Array.from({ length: 1_000 }, (_, n) => gate.admit(`10.1.${n >> 8}.${n & 255}`, 100, 192));
+    expect(admitted(flood)).toBe(6 + 3);
+  });
+
   it('has an end even where every packet has a source of its own', () => {
     const gate = new FloodGate();
     const flood = Array.from({ length: 50_000 }, (_, n) =>

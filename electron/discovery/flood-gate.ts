@@ -8,6 +8,8 @@ const FROM_ALL = 64;
 /** Sources of which the first packet is looked at all the same: a flood must not hide who is new. */
 const FIRST_OF = 128;
 const SLICE_MS = 100;
+/** A packet counts once for so many records, more than an announcement has: reading one of 192 takes some 7 ms. */
+const RECORDS = 8;
 
 export type Admission = 'admitted' | 'too many from one source' | 'too many from all sources';
 
@@ -19,15 +21,16 @@ export class FloodGate {
   /** In this window. Bounded by the two limits: who is not admitted is not remembered either. */
   readonly #bySource = new Map<string, number>();
 
-  /** @param now milliseconds of a clock that only goes forward */
-  admit(source: string, now: number): Admission {
+  /** @param now milliseconds of a clock that only goes forward @param records as many as the packet claims, with its questions */
+  admit(source: string, now: number, records = 1): Admission {
+    const count = Math.max(1, Math.ceil(records / RECORDS));
     this.#turn(now);
     const before = this.#bySource.get(source) ?? 0;
     if (before >= PER_SOURCE) return 'too many from one source';
-    if (before === 0 && this.#firsts < FIRST_OF) this.#firsts += 1;
-    else if (this.#all < FROM_ALL) this.#all += 1;
+    if (before === 0 && this.#firsts < FIRST_OF) this.#firsts += count;
+    else if (this.#all < FROM_ALL) this.#all += count;
     else return 'too many from all sources';
-    this.#bySource.set(source, before + 1);
+    this.#bySource.set(source, before + count);
     return 'admitted';
   }
 

@@ -3,7 +3,7 @@ import { DNSPacket } from 'dns-js';
 import { MDNS_PORT } from './dns.ts';
 import type { DropReason } from './drops.ts';
 import { FloodGate } from './flood-gate.ts';
-import { checkPacket } from './packet-check.ts';
+import { checkPacket, recordsIn } from './packet-check.ts';
 
 export type Datagram = Readonly<{ bytes: Buffer; host: string; port: number }>;
 
@@ -17,7 +17,7 @@ export class Inbound {
 
   /** The packet in it, a question or an answer of this service; null: none of our business, or dropped and counted. */
   read({ bytes, host, port }: Datagram, now: number): DNSPacket | null {
-    const admission = this.#gate.admit(host, now);
+    const admission = this.#gate.admit(host, now, recordsIn(bytes));
     if (admission !== 'admitted') return this.#dropped(admission);
     const verdict = checkPacket(bytes);
     if (verdict === 'foreign') return null;

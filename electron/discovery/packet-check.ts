@@ -29,6 +29,13 @@ const MAX_TEXT = 0xbf;
 /** Opcode and response code: zero in multicast DNS (RFC 6762 §18). */
 const CODES = 0x780f;
 
+/** How many questions and records `checkPacket` and the parser would go through, by the header alone. */
+export function recordsIn(bytes: Buffer): number {
+  if (bytes.length < HEADER_BYTES) return 0;
+  const claimed = [4, 6, 8, 10].reduce((sum, at) => sum + bytes.readUInt16BE(at), 0);
+  return claimed > MAX_QUESTIONS + MAX_RECORDS ? 0 : claimed;
+}
+
 /** Judges a datagram as it came from a socket, in time linear in its size. */
 export function checkPacket(bytes: Buffer): PacketVerdict {
   if (bytes.length > MAX_BYTES) return 'packet too long';
