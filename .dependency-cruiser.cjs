@@ -45,6 +45,7 @@ const raft = '^electron/raft/';
 const raftTypes = '^electron/raft/types\\.ts$';
 const storage = '^electron/storage/';
 const links = '^electron/links/';
+const rations = '^electron/rations/';
 const replica = '^electron/replica/';
 const membership = '^electron/membership/';
 const roster = '^electron/membership/(roster/|asides\\.ts$)';
@@ -105,7 +106,8 @@ module.exports = {
     room('raft', raft, []),
     packages('raft', raft, []),
     room('storage', storage, [raftTypes, contract]),
-    room('links', links, [raftTypes, contract]),
+    room('rations', rations, []),
+    room('links', links, [raftTypes, contract, rations]),
     room('discovery', discovery, [cards]),
     packages('discovery', discovery, [
       'node_modules/(mdns-js|dns-js|zod)/',
@@ -126,6 +128,7 @@ module.exports = {
       files,
       certificates,
       cards,
+      rations,
     ]),
     room('desktop', '^electron/desktop/', [
       contract,

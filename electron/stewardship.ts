@@ -21,6 +21,7 @@ import { refusalSentence } from './membership/joining/refusal.ts';
 import { hasExpired, isBuried, memberOf } from './membership/roster/roster.ts';
 import { Steward } from './membership/steward.ts';
 import { Succession } from './membership/succession.ts';
+import { TokenBuckets } from './rations/token-buckets.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
 import { Whereabouts, type WhereaboutsOptions } from './whereabouts.ts';
@@ -103,6 +104,10 @@ export class Stewardship {
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
     return this.#whereabouts.peers();
+  }
+
+  isMembersHost(host: string): boolean {
+    return this.#whereabouts.isMembersHost(host);
   }
 
   /** Where this workstation listens, likeliest first; the log may not know yet. */
@@ -294,6 +299,8 @@ export class Stewardship {
     const { founding, roster, submit, changed, log } = this.#options;
     const { clusterId, shop } = founding;
     const authority = () => this.#succession.signer();
+    // Anybody can knock, without end.
+    const told = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
     return new Desk({
       shop: () => {
         const own = memberOf(roster(), this.#node);
@@ -310,7 +317,8 @@ export class Stewardship {
         admit({ founding, roster, authority, submit }, applicant, consent, publicKey, operator),
       changed,
       ended: (host, outcome) => {
-        if (!outcome.ok) log(`Did not let in ${host}: ${refusalSentence(outcome.refusal)}`);
+        if (outcome.ok || !told.admits(host, performance.now())) return;
+        log(`Did not let in ${host}: ${refusalSentence(outcome.refusal)}`);
       },
       now: () => performance.now(),
     });

@@ -72,6 +72,11 @@ export class Whereabouts {
     return this.#book.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
   }
 
+  /** As `PeerBook.isMembersHost`. */
+  isMembersHost(host: string): boolean {
+    return this.#book.isMembersHost(host);
+  }
+
   /** Where others can dial this one; none before `start`. */
   own(): readonly Address[] {
     return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());

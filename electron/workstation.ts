@@ -135,6 +135,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     judge: (leaf, chain, hello) => judgeLink(believed(), { clusterId, epoch }, leaf, chain, hello),
     listen: options.link,
     peers: () => stewardship.peers(),
+    isMembersHost: (host) => stewardship.isMembersHost(host),
     onJoin: (socket) => stewardship.desk.receive(socket),
     decode: parseWire,
     log: options.log,

@@ -4,6 +4,7 @@ import { connect as connectTcp, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
+import { MAX_STRANGER_BYTES } from '../rations/rationed-stream.ts';
 import { OWN_WATCHERS } from '../testing/http.ts';
 import { callLan, serveLan, type ServedLan, trusting } from '../testing/lan.ts';
 import { until } from '../testing/until.ts';
@@ -354,6 +355,39 @@ describe('floods and noise', () => {
       );
     }
     expect(outcomes).toEqual([true, true, true, true, true, false, false]);
+  });
+
+  it('a body without end is read no further for who is refused, while a device may send more than that', async () => {
+    const socket = (await secure()).on('error', () => undefined);
+    socket.write(
+      `POST /api/v1/printers HTTP/1.1\r\nHost: ${served.own}\r\nTransfer-Encoding: chunked\r\n\r\n`,
+    );
+    socket.write(`400\r\n${'x'.repeat(0x400)}\r\n`.repeat(MAX_STRANGER_BYTES / 0x400));
+    await new Promise((resolve) => socket.resume().on('close', resolve));
+    const [path, file] = ['/api/v2/import/printers?dryRun=true', `ID${'\n'.repeat(2 * MAX_STRANGER_BYTES)}`];
+    const headers = { ...bearer, 'content-type': 'text/csv' };
+    expect((await callLan(served, 'POST', path, headers, file)).status).toBe(200);
+  });
+
+  it('who shows no token has so much time of the workstation, and a device’s is not counted', async () => {
+    await served.close();
+    // Enough for a handshake on any machine, and no more than 2,000 answers count for.
+    await serve({ limits: { ...LIMITS, strangers: { burst: 1_000, perSecond: 1 } } });
+    const [device, stranger] = [await secure(), await secure()];
+    const asked = (socket: TLSSocket, headers = '') => {
+      socket.write(`HEAD /peers HTTP/1.1\r\nHost: ${served.own}\r\n${headers}\r\n`);
+      return once(socket, 'data');
+    };
+    let refusals = 0;
+    const nag = async () => {
+      for (; ; refusals += 1) await asked(stranger);
+    };
+    for (let n = 0; n < 2_500; n++) {
+      await asked(device, `Authorization: ${bearer.authorization}\r\n`);
+      if (n === 0) nag().catch(() => undefined);
+    }
+    expect(refusals).toBeGreaterThan(0);
+    expect(refusals).toBeLessThan(2_100);
   });
 
   it('whoever connects and keeps silent is let go', async () => {

@@ -74,12 +74,15 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   const app = createApp(workstation, log, { ...certificate, ...TLS });
   const port = () => portOf(app) ?? options.port;
   const access = createAccess({ devices, attempts: createAttempts(), port, log });
+  const tlsDoor = standBefore(app.server, options.limits ?? LIMITS);
 
   const judge = (request: IncomingMessage): Refused | null => {
-    const refusal = refusalOf(claimOf(request), siteOf(request, known, port()));
-    if (refusal !== null) return new Refused(403, refusal);
-    const { method = '', url = '' } = request;
-    return request.headers.upgrade === undefined && isOpenToAll(method, url) ? null : access.judge(request);
+    const { method = '', url = '', headers, socket } = request;
+    const foreign = refusalOf(claimOf(request), siteOf(request, known, port()));
+    const isOpen = headers.upgrade === undefined && isOpenToAll(method, url);
+    const refusal = foreign !== null ? new Refused(403, foreign) : isOpen ? null : access.judge(request);
+    tlsDoor.judged(socket, refusal === null && !isOpen ? 'device' : 'stranger');
+    return refusal;
   };
   app.addHook('onRequest', (request, reply, done) => {
     const refusal = judge(request.raw);
@@ -95,7 +98,6 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   await registerConsole(app, options.consoleDirectory);
   const closeSockets = serveSockets(app.server, judge, workstation, build, log);
   const closeApp = closerOf(app, 'secureConnection');
-  const cut = standBefore(app.server, options.limits ?? LIMITS);
 
   let [looks, seen] = [0, JSON.stringify(known)];
   const renew = async (): Promise<void> => {
@@ -124,7 +126,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
     access.close();
     const closing = closeApp();
     // Nobody is asked to finish: what comes from elsewhere may hold a connection for as long as it likes.
-    cut();
+    tlsDoor.cut();
     await Promise.all([closing, renewing]);
   };
   try {

@@ -1,9 +1,14 @@
 /**
  * Stands before TLS: counts the connections of each network, and looks at the first byte. TLS costs the event loop
  * work for each handshake, whoever asks for it; and whoever speaks plain HTTP here should be told, not dropped.
+ * What a connection sends is rationed until it has shown a device's token.
  */
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import type { TLSSocket } from 'node:tls';
+import { OF_A_STRANGER, RationedStream } from '../rations/rationed-stream.ts';
+import { type Ration, TokenBuckets } from '../rations/token-buckets.ts';
 import { networkOf } from './networks.ts';
 import { rawRefusal } from './refused.ts';
 
@@ -15,22 +20,40 @@ export type DoorLimits = Readonly<{
   windowMs: number;
   /** Until the first byte. */
   silenceMs: number;
+  /** Ms of the event loop for the connections of one network that have shown no token. */
+  strangers: Ration;
 }>;
 
-export const LIMITS: DoorLimits = { open: 64, fresh: 300, windowMs: 10_000, silenceMs: 10_000 };
+export const LIMITS: DoorLimits = {
+  open: 64,
+  fresh: 300,
+  windowMs: 10_000,
+  silenceMs: 10_000,
+  strangers: OF_A_STRANGER,
+};
 
 /** The first byte of a TLS record that begins a handshake (RFC 8446 §5.1). */
 const HANDSHAKE = 0x16;
 const MAX_NETWORKS = 4096;
+/** What it takes to answer a stranger, roughly. That is done when the answer before it is sent, not when the request is read. */
+const ANSWER_MS = 0.5;
 
 type Network = { open: number; fresh: number; since: number };
 
-/** Puts itself before `server`, which speaks HTTPS. Returns how to cut all connections. */
-export function standBefore(server: Server, limits: DoorLimits = LIMITS): () => void {
-  const serve = server.listeners('connection') as ((this: Server, socket: Socket) => void)[];
+export type TlsDoor = Readonly<{
+  /** A request on that connection was judged. */
+  judged: (socket: Socket, whose: 'device' | 'stranger') => void;
+  /** Cuts all connections. */
+  cut: () => void;
+}>;
+
+/** Puts itself before `server`, which speaks HTTPS. */
+export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoor {
+  const serve = server.listeners('connection') as ((this: Server, socket: Duplex) => void)[];
   server.removeAllListeners('connection');
   const networks = new Map<string, Network>();
   const sockets = new Set<Socket>();
+  const rations = ration(server, new TokenBuckets(limits.strangers));
 
   const admit = (name: string): Network | null => {
     const now = performance.now();
@@ -51,7 +74,8 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): () => 
 
   server.on('connection', (socket: Socket) => {
     socket.on('error', () => socket.destroy());
-    const network = admit(networkOf(socket.remoteAddress ?? ''));
+    const name = networkOf(socket.remoteAddress ?? '');
+    const network = admit(name);
     if (network === null) {
       socket.destroy();
       return;
@@ -71,7 +95,8 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): () => 
       else if (first[0] === HANDSHAKE) {
         // TLS takes over what was read and all that comes.
         socket.unshift(first);
-        for (const listener of serve) listener.call(server, socket);
+        const stream = rations.of(socket, name);
+        for (const listener of serve) listener.call(server, stream);
       } else {
         const words = 'This port speaks HTTPS only: its address begins with https://.';
         socket.end(rawRefusal(400, words), () => socket.destroy());
@@ -79,8 +104,34 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): () => 
     });
   });
 
-  return () => {
-    for (const socket of sockets) socket.destroy();
+  return {
+    judged: rations.judged,
+    cut: () => {
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+/** Makes the streams on which `server` speaks TLS, and finds them again by the sockets that it makes of them. */
+function ration(server: Server, time: TokenBuckets) {
+  const streams = new WeakMap<Socket, RationedStream>();
+  // Node does not tell on which stream it made a socket. But a handshake ends while its last bytes are handed on.
+  let handsOn: RationedStream | null = null;
+  server.prependListener('secureConnection', (socket: TLSSocket) => {
+    if (handsOn === null) return void socket.destroy();
+    streams.set(socket, handsOn);
+    handsOn.carries(socket);
+    handsOn.secured();
+  });
+  return {
+    of: (socket: Socket, network: string): RationedStream => {
+      const stream = new RationedStream(socket, time, network);
+      return stream.prependListener('data', () => (handsOn = stream));
+    },
+    judged: (socket: Socket, whose: 'device' | 'stranger'): void => {
+      if (whose === 'device') streams.get(socket)?.trust();
+      else streams.get(socket)?.charge(ANSWER_MS);
+    },
   };
 }
 

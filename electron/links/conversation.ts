@@ -5,6 +5,7 @@
 import type { TLSSocket } from 'node:tls';
 import { formatAddress } from '../../shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
+import type { RationedStream } from '../rations/rationed-stream.ts';
 import { plainHost } from './address.ts';
 import {
   Connection,
@@ -46,20 +47,26 @@ export type OwnEnd = Readonly<{
   deliver: (from: NodeId, value: unknown) => void;
 }>;
 
-/** Takes over a socket whose handshake has begun, until it is closed or `held` closes it. @param dialled null: it was accepted */
-export function converse(
-  own: OwnEnd,
-  socket: TLSSocket,
-  credentials: Credentials,
-  dialled: Dialled | null,
-): void {
-  new Conversation(own, socket, credentials, dialled);
+/** A socket whose handshake has begun. */
+export type Begun = Readonly<{
+  socket: TLSSocket;
+  /** What it was made on; null: it has the connection to itself. */
+  rationed: RationedStream | null;
+  credentials: Credentials;
+  /** Null: it was accepted. */
+  dialled: Dialled | null;
+}>;
+
+/** Takes it over, until it is closed or `held` closes it. */
+export function converse(own: OwnEnd, begun: Begun): void {
+  new Conversation(own, begun);
 }
 
 class Conversation implements ConnectionHandlers {
   readonly #connection: Connection;
   readonly #own: OwnEnd;
   readonly #socket: TLSSocket;
+  readonly #rationed: RationedStream | null;
   readonly #credentials: Credentials;
   readonly #dialled: Dialled | null;
   readonly #direction: Direction;
@@ -72,9 +79,12 @@ class Conversation implements ConnectionHandlers {
   #newcomer: FramedHandlers | null = null;
   #isOver = false;
 
-  constructor(own: OwnEnd, socket: TLSSocket, credentials: Credentials, dialled: Dialled | null) {
+  constructor(own: OwnEnd, { socket, rationed, credentials, dialled }: Begun) {
     this.#own = own;
     this.#socket = socket;
+    this.#rationed = rationed;
+    rationed?.carries(socket);
+    rationed?.once('excess', () => this.#exceeded());
     this.#credentials = credentials;
     this.#dialled = dialled;
     this.#direction = dialled === null ? 'accepted' : 'dialled';
@@ -88,6 +98,7 @@ class Conversation implements ConnectionHandlers {
   }
 
   secured(): boolean {
+    this.#rationed?.secured();
     const { drops } = this.#own;
     const source = this.#source;
     const dialled = this.#dialled;
@@ -160,6 +171,12 @@ class Conversation implements ConnectionHandlers {
     return this.#own.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
   }
 
+  #exceeded(): void {
+    const source = this.#source;
+    this.#own.drops.count('too much from a stranger', source, `Closed ${source}: it sends too much.`);
+    this.#connection.close();
+  }
+
   #admitNewcomer(): boolean {
     const { held, door, drops } = this.#own;
     held.stopAwaiting(this.#connection);
@@ -171,6 +188,7 @@ class Conversation implements ConnectionHandlers {
   }
 
   #introduced(hello: Hello): void {
+    this.#rationed?.trust();
     this.#peer = hello.node;
     this.#source = hello.node;
     if (this.#dialled === null) this.#connection.send(this.#own.helloTo(hello.node));

@@ -29,6 +29,7 @@ export type DropReason =
   | 'too many without hello'
   | 'too many from one address'
   | 'too many newcomers'
+  | 'too much from a stranger'
   | `refused: ${RefusalCode}`
   | 'refused by a peer'
   | 'silent'

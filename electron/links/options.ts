@@ -1,5 +1,5 @@
 /** How links over TLS are set up. */
-import type { AcceptLimits } from './accept-limit.ts';
+import type { Ration } from '../rations/token-buckets.ts';
 import type { OnJoin } from './joins.ts';
 import type { Address, Hello, Judge, LinkIdentity, Peer } from './types.ts';
 
@@ -15,7 +15,8 @@ export type LinkTiming = Readonly<{
 }>;
 
 export const defaultTiming: LinkTiming = { hello: 2_000, ping: 1_000, dialMin: 50, dialMax: 1_000 };
-export const defaultAccept: AcceptLimits = { burst: 64, perSecond: 16 };
+/** Each handshake costs the event loop a millisecond or more: whoever connects without end must not get all of them. */
+export const defaultAccept: Ration = { burst: 64, perSecond: 16 };
 
 export type TlsLinksOptions<M> = Readonly<{
   /** What this node tells about itself, asked anew for each hello; its ids never change. */
@@ -37,7 +38,14 @@ export type TlsLinksOptions<M> = Readonly<{
   maxBacklogBytes?: number;
   timing?: Partial<LinkTiming>;
   /** Connections that one address may open. */
-  accept?: AcceptLimits;
+  accept?: Ration;
+  /**
+   * Whether a member is known to be at that host, by more than anybody could claim. Connections with other hosts are rationed until
+   * their hello is believed (`rations/rationed-stream.ts`), and pass through JavaScript for good. Absent: none is.
+   */
+  isMembersHost?: (host: string) => boolean;
+  /** Ms of the event loop for each of those other hosts. */
+  strangers?: Ration;
   random?: () => number;
   log?: (sentence: string) => void;
 }>;

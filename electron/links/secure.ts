@@ -4,7 +4,7 @@
  * on dates.
  */
 import { constants } from 'node:crypto';
-import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import type { Address, LinkIdentity } from './types.ts';
 
@@ -34,7 +34,7 @@ export function credentialsOf(identity: LinkIdentity): Credentials {
 }
 
 /** The server's side of a handshake on an accepted socket; 'secure' is emitted once it is done. */
-export function secureAccepted(socket: Socket, { context }: Credentials, protocols: string[]): TLSSocket {
+export function secureAccepted(socket: Duplex, { context }: Credentials, protocols: string[]): TLSSocket {
   return new TLSSocket(socket, {
     isServer: true,
     secureContext: context,
@@ -44,10 +44,10 @@ export function secureAccepted(socket: Socket, { context }: Credentials, protoco
   });
 }
 
-/** Connects and does the client's side; 'secureConnect' is emitted once it is done. */
-export function secureDial(address: Address, { context }: Credentials, protocol: string): TLSSocket {
+/** Connects, unless it is given a connection, and does the client's side; 'secureConnect' is emitted once it is done. */
+export function secureDial(to: Address | Duplex, { context }: Credentials, protocol: string): TLSSocket {
   return connect({
-    ...address,
+    ...(to instanceof Duplex ? { socket: to } : to),
     secureContext: context,
     rejectUnauthorized: false,
     ALPNProtocols: [protocol],
@@ -61,7 +61,8 @@ export function peerCertificate(socket: TLSSocket): Uint8Array | null {
   return socket.getPeerX509Certificate()?.raw ?? null;
 }
 
-function pem(label: string, base64: string): string {
+/** DER in base64 as TLS takes it (RFC 7468). */
+export function pem(label: string, base64: string): string {
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ''].join('\n');
 }

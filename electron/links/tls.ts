@@ -2,11 +2,12 @@
  * Links over TLS 1.3, on any address: who may speak is decided by certificates, and what a connection is for by
  * ALPN. Either side dials; connections carry both ways.
  */
-import { createServer, type Server, type Socket } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import type { NodeId } from '../raft/types.ts';
+import { OF_A_STRANGER, RationedStream } from '../rations/rationed-stream.ts';
+import { TokenBuckets } from '../rations/token-buckets.ts';
 import { isAbandoned } from './abandoned.ts';
-import { AcceptLimit } from './accept-limit.ts';
 import { assertLinkAddress, LinkAddressError, LinkListenError, listenError, plainHost } from './address.ts';
 import { BulkLines } from './bulk-lines.ts';
 import type { Connection } from './connection.ts';
@@ -69,7 +70,8 @@ class SecureLinks<M> implements TlsLinks<M> {
   readonly #bulk: BulkLines;
   readonly #held = new HeldConnections();
   readonly #own: OwnEnd;
-  readonly #limit: AcceptLimit;
+  readonly #limit: TokenBuckets;
+  readonly #strangers: TokenBuckets;
   readonly #server: Server;
   #credentials: Credentials;
   #port: number;
@@ -95,7 +97,8 @@ class SecureLinks<M> implements TlsLinks<M> {
     });
     this.#bulk = new BulkLines(options.peers, (peer, address) => this.#dial(peer, address, BULK_PROTOCOL));
     this.#own = this.#ownEnd(options);
-    this.#limit = new AcceptLimit(options.accept ?? defaultAccept);
+    this.#limit = new TokenBuckets(options.accept ?? defaultAccept);
+    this.#strangers = new TokenBuckets(options.strangers ?? OF_A_STRANGER);
     this.#server = createServer((socket) => void this.#accept(socket));
   }
 
@@ -247,8 +250,9 @@ class SecureLinks<M> implements TlsLinks<M> {
       return;
     }
     const credentials = this.#credentials;
-    const socket = secureDial(address, credentials, protocol);
-    converse(this.#own, socket, credentials, { peer, address, protocol });
+    const rationed = this.#rationed(address.host, () => connect(address));
+    const socket = secureDial(rationed ?? address, credentials, protocol);
+    converse(this.#own, { socket, rationed, credentials, dialled: { peer, address, protocol } });
   }
 
   async #accept(raw: Socket): Promise<void> {
@@ -272,8 +276,14 @@ class SecureLinks<M> implements TlsLinks<M> {
     const { lanes, door } = this.#own;
     const protocols = [...lanes.keys(), ...(door.isOpen ? [JOIN_PROTOCOL] : [])];
     const credentials = this.#credentials;
-    const socket = secureAccepted(raw, credentials, protocols);
-    converse(this.#own, socket, credentials, null);
+    const rationed = this.#rationed(from, () => raw);
+    const socket = secureAccepted(rationed ?? raw, credentials, protocols);
+    converse(this.#own, { socket, rationed, credentials, dialled: null });
+  }
+
+  #rationed(host: string, socket: () => Socket): RationedStream | null {
+    const isKnown = this.#options.isMembersHost?.(host) ?? false;
+    return isKnown ? null : new RationedStream(socket(), this.#strangers, host);
   }
 
   #down(peer: NodeId): void {

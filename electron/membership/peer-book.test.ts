@@ -3,6 +3,16 @@ import { PeerBook } from './peer-book.ts';
 
 const at = (host: string, port = 7100) => ({ host, port });
 
+it('a host counts as a member’s by the log or by a link, not by what anybody can say', () => {
+  const book = new PeerBook();
+  book.replace('roster', [['b', [at('10.0.0.1')]]]);
+  book.note('connected', 'b', at('10.0.0.2'));
+  book.replace('seen', [['b', [at('10.0.0.3')]]]);
+  book.note('told', 'b', at('10.0.0.4'));
+  book.note('connected', 'removed', at('10.0.0.5'));
+  expect([1, 2, 3, 4, 5].filter((n) => book.isMembersHost(`10.0.0.${n}`))).toEqual([1, 2]);
+});
+
 describe('where a member is dialled', () => {
   it('is where it last connected from, then where somebody says, then where it was heard, then where it said it would be', () => {
     const book = new PeerBook();

@@ -50,6 +50,13 @@ export class PeerBook {
     return this.#sources[source].get(id) ?? [];
   }
 
+  /** Whether a member has said so through the log, or was linked with there: what is heard on the LAN, anybody can say. */
+  isMembersHost(host: string): boolean {
+    const { connected, roster } = this.#sources;
+    const addressesOf = (id: NodeId) => [...(roster.get(id) ?? []), ...(connected.get(id) ?? [])];
+    return [...roster.keys()].flatMap(addressesOf).some((address) => address.host === host);
+  }
+
   /** Each of these members with the addresses to try, likeliest first. */
   peers(ids: readonly NodeId[]): readonly Peer[] {
     return ids.map((id) => ({ id, addresses: this.#merged.get(id) ?? this.#merge(id) }));

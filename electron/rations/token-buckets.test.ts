@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { AcceptLimit } from './accept-limit.ts';
+import { TokenBuckets } from './token-buckets.ts';
 
 it('one address gets its burst at once and then its share, and others theirs all the same', () => {
-  const limit = new AcceptLimit({ burst: 3, perSecond: 2 });
+  const limit = new TokenBuckets({ burst: 3, perSecond: 2 });
   const tries = (address: string, now: number) =>
     Array.from({ length: 5 }, () => limit.admits(address, now)).filter(Boolean).length;
   expect(tries('a', 0)).toBe(3);
@@ -13,10 +13,19 @@ it('one address gets its burst at once and then its share, and others theirs all
 });
 
 it('forgets whoever was quiet for longest, so that many addresses take no more room', () => {
-  const limit = new AcceptLimit({ burst: 1, perSecond: 0 });
+  const limit = new TokenBuckets({ burst: 1, perSecond: 0 });
   expect([limit.admits('first', 0), limit.admits('first', 0)]).toEqual([true, false]);
   for (let n = 0; n < 255; n++) limit.admits(`other ${n}`, 0);
   expect(limit.admits('first', 0)).toBe(false);
   for (let n = 0; n < 256; n++) limit.admits(`another ${n}`, 0);
   expect(limit.admits('first', 0)).toBe(true);
+});
+
+it('who took more than there was waits until it is made up for, and nobody else does', () => {
+  const buckets = new TokenBuckets({ burst: 100, perSecond: 50 });
+  buckets.charge('a', 100, 0);
+  expect(buckets.waitOf('a', 0)).toBe(0);
+  buckets.charge('a', 100, 0);
+  expect([0, 1_500, 2_000].map((now) => buckets.waitOf('a', now))).toEqual([2_000, 500, 0]);
+  expect(buckets.waitOf('b', 0)).toBe(0);
 });

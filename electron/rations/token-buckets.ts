@@ -1,39 +1,51 @@
-/**
- * How many handshakes one address may cause: each costs this node about a millisecond of its event loop, and
- * whoever connects without end must not get all of them. A token bucket for each address; no clock of its own.
- */
+/** How much of something each address may have: a token bucket for each. No clock of its own: `now` is in ms, monotonic. */
 
 /** Addresses remembered; the one that was quiet for longest is forgotten first. */
 const MAX_ADDRESSES = 256;
 
-export type AcceptLimits = Readonly<{
-  /** Connections at once, after a quiet time. */
+export type Ration = Readonly<{
+  /** Tokens at once, after a quiet time. */
   burst: number;
-  /** Connections a second from then on. */
+  /** Tokens a second from then on. */
   perSecond: number;
 }>;
 
 type Bucket = Readonly<{ tokens: number; at: number }>;
 
-export class AcceptLimit {
-  readonly #limits: AcceptLimits;
+export class TokenBuckets {
+  readonly #ration: Ration;
   /** In the order of their last use. */
   readonly #buckets = new Map<string, Bucket>();
 
-  constructor(limits: AcceptLimits) {
-    this.#limits = limits;
+  constructor(ration: Ration) {
+    this.#ration = ration;
   }
 
-  /** Whether one more may come from there; `now` in ms, monotonic. */
+  /** Takes one token, if that address has one. */
   admits(address: string, now: number): boolean {
-    const { burst, perSecond } = this.#limits;
-    const known = this.#buckets.get(address) ?? { tokens: burst, at: now };
-    const tokens = Math.min(burst, known.tokens + ((now - known.at) / 1_000) * perSecond);
-    const admitted = tokens >= 1;
+    const admitted = this.#tokens(address, now) >= 1;
+    this.charge(address, admitted ? 1 : 0, now);
+    return admitted;
+  }
+
+  /** Takes tokens for what is done already: what the address has not got, it owes. */
+  charge(address: string, tokens: number, now: number): void {
+    const left = this.#tokens(address, now) - tokens;
     this.#buckets.delete(address);
-    this.#buckets.set(address, { tokens: admitted ? tokens - 1 : tokens, at: now });
+    this.#buckets.set(address, { tokens: left, at: now });
     const [oldest] = this.#buckets.keys();
     if (this.#buckets.size > MAX_ADDRESSES && oldest !== undefined) this.#buckets.delete(oldest);
-    return admitted;
+  }
+
+  /** Ms until that address owes nothing; 0 where it does not. */
+  waitOf(address: string, now: number): number {
+    const tokens = this.#tokens(address, now);
+    return tokens >= 0 ? 0 : (-tokens / this.#ration.perSecond) * 1_000;
+  }
+
+  #tokens(address: string, now: number): number {
+    const { burst, perSecond } = this.#ration;
+    const { tokens, at } = this.#buckets.get(address) ?? { tokens: burst, at: now };
+    return Math.min(burst, tokens + ((now - at) / 1_000) * perSecond);
   }
 }
