@@ -7,6 +7,7 @@ import { createSwitchboard } from '../switchboard.ts';
 import { call, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { ownTurn } from '../viewer/turns.ts';
+import { Unavailable } from '../workstation-interface.ts';
 import { createListLine, MAX_LISTS } from './list-line.ts';
 import { soon } from './v2/testing/soon.ts';
 
@@ -25,7 +26,7 @@ async function slowLists(unreadMs?: number) {
   const server = createServer(({ url = '' }, response) => {
     line(response)(() => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
       (text) => response.end(text),
-      (cause: Error) => response.writeHead(503, cause.name).end(),
+      (cause: unknown) => response.writeHead(cause instanceof Unavailable ? 503 : 500).end(),
     );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -77,7 +78,7 @@ it('none is made of other records than it was asked of, as when the workstation 
   await caller('after');
   begun.get('first')?.('[]');
   await soon(later).toEqual(['after']);
-  expect(await answered).toMatchObject([{ statusMessage: 'Unavailable' }]);
+  expect(await answered).toMatchObject([{ statusCode: 503 }]);
 });
 
 it('one that nobody reads is broken off, and leaves its place then', async () => {

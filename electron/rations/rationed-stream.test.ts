@@ -21,6 +21,13 @@ async function pair(time = new TokenBuckets(PLENTY)) {
   return { stream, other, socket };
 }
 
+async function pauseAWhile(stream: RationedStream): Promise<void> {
+  stream.pause();
+  await turn();
+  await turn();
+  stream.resume();
+}
+
 it('hands on all that came before the end, in order, however it is paused and whenever it is trusted', async () => {
   const sent = fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 8 });
   await fc.assert(
@@ -30,8 +37,7 @@ it('hands on all that came before the end, in order, however it is paused and wh
       stream.secured();
       stream.on('data', (slice: Buffer) => {
         if (heard.push(slice) === trustedAt) stream.trust();
-        if (pauses.next().value === true)
-          setImmediate(() => stream.pause() && setImmediate(() => stream.resume()));
+        if (pauses.next().value === true) void pauseAWhile(stream);
       });
       for (const chunk of chunks) other.write(chunk);
       other.end();
