@@ -369,26 +369,33 @@ describe('floods and noise', () => {
     expect((await callLan(served, 'POST', path, headers, file)).status).toBe(200);
   });
 
-  it('who shows no token has so much time of the workstation, and a device’s is not counted', async () => {
-    await served.close();
-    // Enough for a handshake on any machine, and no more than 2,000 answers count for.
-    await serve({ limits: { ...LIMITS, strangers: { burst: 1_000, perSecond: 1 } } });
-    const [device, stranger] = [await secure(), await secure()];
-    const asked = (socket: TLSSocket, headers = '') => {
-      socket.write(`HEAD /peers HTTP/1.1\r\nHost: ${served.own}\r\n${headers}\r\n`);
-      return once(socket, 'data');
-    };
-    let refusals = 0;
-    const nag = async () => {
-      for (; ; refusals += 1) await asked(stranger);
-    };
-    for (let n = 0; n < 2_500; n++) {
-      await asked(device, `Authorization: ${bearer.authorization}\r\n`);
-      if (n === 0) nag().catch(() => undefined);
-    }
-    expect(refusals).toBeGreaterThan(0);
-    expect(refusals).toBeLessThan(2_100);
-  });
+  it.each([
+    ['no token', '/peers', ''],
+    ['an unreadable path', '/%zz', ''],
+    ['an unknown expectation', '/peers', 'Expect: much\r\n'],
+  ])(
+    'who comes with %s has so much time of the workstation, and a device’s is not counted',
+    async (_what, ...nagging) => {
+      await served.close();
+      // Enough for a handshake on any machine, and no more than 2,000 answers count for.
+      await serve({ limits: { ...LIMITS, strangers: { burst: 1_000, perSecond: 1 } } });
+      const [device, stranger] = [await secure(), await secure()];
+      const asked = (socket: TLSSocket, path: string, headers: string) => {
+        socket.write(`HEAD ${path} HTTP/1.1\r\nHost: ${served.own}\r\n${headers}\r\n`);
+        return once(socket, 'data');
+      };
+      let refusals = 0;
+      const nag = async () => {
+        for (; ; refusals += 1) await asked(stranger, ...nagging);
+      };
+      for (let n = 0; n < 2_500; n++) {
+        await asked(device, '/peers', `Authorization: ${bearer.authorization}\r\n`);
+        if (n === 0) nag().catch(() => undefined);
+      }
+      expect(refusals).toBeGreaterThan(0);
+      expect(refusals).toBeLessThan(2_100);
+    },
+  );
 
   it('whoever connects and keeps silent is let go', async () => {
     await served.close();

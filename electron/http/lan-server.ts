@@ -77,11 +77,12 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   const tlsDoor = standBefore(app.server, options.limits ?? LIMITS);
 
   const judge = (request: IncomingMessage): Refused | null => {
-    const { method = '', url = '', headers, socket } = request;
     const foreign = refusalOf(claimOf(request), siteOf(request, known, port()));
-    const isOpen = headers.upgrade === undefined && isOpenToAll(method, url);
-    const refusal = foreign !== null ? new Refused(403, foreign) : isOpen ? null : access.judge(request);
-    tlsDoor.judged(socket, refusal === null && !isOpen ? 'device' : 'stranger');
+    if (foreign !== null) return new Refused(403, foreign);
+    const { method = '', url = '' } = request;
+    if (request.headers.upgrade === undefined && isOpenToAll(method, url)) return null;
+    const refusal = access.judge(request);
+    if (refusal === null) tlsDoor.trust(request.socket);
     return refusal;
   };
   app.addHook('onRequest', (request, reply, done) => {

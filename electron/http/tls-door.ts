@@ -3,7 +3,7 @@
  * work for each handshake, whoever asks for it; and whoever speaks plain HTTP here should be told, not dropped.
  * What a connection sends is rationed until it has shown a device's token.
  */
-import type { Server } from 'node:http';
+import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
@@ -41,8 +41,8 @@ const ANSWER_MS = 0.5;
 type Network = { open: number; fresh: number; since: number };
 
 export type TlsDoor = Readonly<{
-  /** A request on that connection was judged. */
-  judged: (socket: Socket, whose: 'device' | 'stranger') => void;
+  /** That connection has shown a device's token. */
+  trust: (socket: Socket) => void;
   /** Cuts all connections. */
   cut: () => void;
 }>;
@@ -105,7 +105,7 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
   });
 
   return {
-    judged: rations.judged,
+    trust: rations.trust,
     cut: () => {
       for (const socket of sockets) socket.destroy();
     },
@@ -118,20 +118,22 @@ function ration(server: Server, time: TokenBuckets) {
   // Node does not tell on which stream it made a socket. But a handshake ends while its last bytes are handed on.
   let handsOn: RationedStream | null = null;
   server.prependListener('secureConnection', (socket: TLSSocket) => {
+    // HTTP takes its own listener away where it refuses CONNECT, and Electron's TLS still tells what came behind that.
+    socket.on('error', () => undefined);
     if (handsOn === null) return void socket.destroy();
     streams.set(socket, handsOn);
     handsOn.carries(socket);
     handsOn.secured();
   });
+  for (const asked of ['request', 'checkExpectation']) {
+    server.prependListener(asked, ({ socket }: IncomingMessage) => streams.get(socket)?.charge(ANSWER_MS));
+  }
   return {
     of: (socket: Socket, network: string): RationedStream => {
       const stream = new RationedStream(socket, time, network);
       return stream.prependListener('data', () => (handsOn = stream));
     },
-    judged: (socket: Socket, whose: 'device' | 'stranger'): void => {
-      if (whose === 'device') streams.get(socket)?.trust();
-      else streams.get(socket)?.charge(ANSWER_MS);
-    },
+    trust: (socket: Socket): void => streams.get(socket)?.trust(),
   };
 }
 

@@ -4,6 +4,8 @@ import { buffer } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import { credentialsOf, secureAccepted, secureDial } from '../links/secure.ts';
+import { TestShop } from '../links/testing/shop.ts';
 import { MAX_HANDSHAKE_BYTES, MAX_STRANGER_BYTES, RationedStream } from './rationed-stream.ts';
 import { type Ration, TokenBuckets } from './token-buckets.ts';
 
@@ -89,4 +91,28 @@ it('is closed with its socket, also while nobody reads it', async () => {
   other.write('unread');
   socket.destroy();
   await once(stream, 'close');
+});
+
+it('is closed by writing where the other side has gone, also while what that sent last is not read', async () => {
+  const { stream, other, socket } = await pair();
+  other.end('unread');
+  await once(socket, 'readable');
+  other.destroy();
+  await expect.poll(() => (stream.write('more'), stream.destroyed)).toBe(true);
+});
+
+it('bears a broken record of TLS right after a write of nothing', async () => {
+  const { stream, other } = await pair();
+  const credentials = credentialsOf(await new TestShop().identityOf('a'));
+  const tls = secureAccepted(stream, credentials, ['test']).on('error', () => undefined);
+  stream.carries(tls);
+  const client = secureDial(other, credentials, 'test');
+  await once(tls, 'secure');
+  tls.resume().write('something');
+  await once(client, 'data');
+  await turn();
+  await turn();
+  tls.write(Buffer.alloc(0));
+  stream.push(Buffer.concat([Buffer.from([23, 3, 3, 0, 30]), Buffer.alloc(30)]));
+  expect(await once(client, 'error')).toMatchObject([{ code: 'ERR_SSL_SSLV3_ALERT_BAD_RECORD_MAC' }]);
 });

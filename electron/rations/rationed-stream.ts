@@ -50,6 +50,7 @@ export class RationedStream extends Duplex {
     for (const name of ['localAddress', 'localPort', 'remoteAddress', 'remotePort'] as const) {
       Object.defineProperty(tls, name, { get: () => this.#socket[name] });
     }
+    skipEmptyWrites(tls);
   }
 
   /** The handshake is done. */
@@ -75,7 +76,7 @@ export class RationedStream extends Duplex {
   }
 
   override _write(chunk: Buffer, _encoding: unknown, done: () => void): void {
-    this.#socket.write(chunk, () => done());
+    this.#socket.write(chunk, (error) => (error ? void this.destroy() : done()));
   }
 
   override _final(done: () => void): void {
@@ -133,4 +134,17 @@ export class RationedStream extends Duplex {
     this.emit('excess');
     this.destroy();
   }
+}
+
+/**
+ * On a stream of JavaScript, Node's TLS does not wait for a write of nothing, as HTTP makes at the end of a file. An alert that follows it
+ * within a turn is a second write beside the first, and an assertion in `JSStreamSocket` ends the process (Node 20 and 24).
+ */
+function skipEmptyWrites(tls: TLSSocket): void {
+  const [write, writev] = [tls._write.bind(tls), tls._writev?.bind(tls)];
+  tls._write = (chunk: Buffer | string, encoding, done) =>
+    chunk.length === 0 ? done() : write(chunk, encoding, done);
+  if (writev === undefined) return;
+  tls._writev = (chunks: { chunk: Buffer | string; encoding: BufferEncoding }[], done) =>
+    chunks.every(({ chunk }) => chunk.length === 0) ? done() : writev(chunks, done);
 }

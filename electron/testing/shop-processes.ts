@@ -21,13 +21,15 @@ export type ShopOptions = Readonly<{
   apps?: (number: number) => boolean;
   /** Another program for each than today's, asked anew at each start; null for today's. */
   program?: (number: number) => string | null;
+  /** What runs that other program; this process's Node unless it says so. */
+  runtime?: string;
   /** Further flags for each, as Chromium's are for an app. */
   flags?: (number: number) => readonly string[];
 }>;
 
 const PLAIN = { shop: 'Test shop', workstation: (number: number) => `Workstation ${number}` };
 
-type Starting = Required<Pick<ShopOptions, 'env' | 'apps' | 'flags' | 'program'>>;
+type Starting = Required<Pick<ShopOptions, 'env' | 'apps' | 'flags' | 'program' | 'runtime'>>;
 type Place = Readonly<{ host: string; port: number }>;
 type Member = Readonly<{ id: string; name: string; http: Place; link: Place }>;
 
@@ -44,6 +46,7 @@ export async function createShop(options: ShopOptions = {}): Promise<ShopProcess
     apps = () => false,
     flags = () => [],
     program = () => null,
+    runtime = process.execPath,
   } = options;
   const directory = await mkdtemp(join(tmpdir(), 'printraft-shop-'));
   const ports = await freePorts(2 * workstations);
@@ -60,7 +63,7 @@ export async function createShop(options: ShopOptions = {}): Promise<ShopProcess
     directoryOf: (id) => join(directory, String(members.findIndex((member) => member.id === id) + 1)),
     clusterFile: join(directory, 'cluster.json'),
   });
-  return new ShopProcesses(directory, members, { env, apps, flags, program });
+  return new ShopProcesses(directory, members, { env, apps, flags, program, runtime });
 }
 
 /** Lays it out and starts all; resolves when each answers HTTP and all agree on a leader. */
@@ -117,7 +120,7 @@ export class ShopProcesses {
       ? runApp({ args, env })
       : program === null
         ? runEntry('headless', { args, env })
-        : new RunningProcess(process.execPath, [program, ...args], { env });
+        : new RunningProcess(this.#starting.runtime, [program, ...args], { env });
     this.#processes.set(number, child);
     return child;
   }
