@@ -29,6 +29,8 @@ export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => bo
   }
   if (error instanceof KeyReused) return new Refused(422, error.message, {}, 'keyReused');
   const { code, status } = ofFastify(error);
+  // Whoever asked has hung up in the middle of a long answer: nothing to tell the log, and nobody hears this.
+  if (code === 'ERR_STREAM_PREMATURE_CLOSE') return new Refused(400, 'The connection was closed');
   if (status >= 400 && status < 500) {
     return new Refused(
       status,
