@@ -13,6 +13,7 @@ const WATCHED = [
   'handshake failed',
   'no certificate',
   'too many from one address',
+  'too much from a stranger',
   'malformed message',
   'undecodable frame',
   'silent',
