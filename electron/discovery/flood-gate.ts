@@ -9,7 +9,7 @@ const FROM_ALL = 64;
 const FIRST_OF = 128;
 const SLICE_MS = 100;
 /** A packet counts once for so many records, more than an announcement has: reading one of 192 takes some 7 ms. */
-const RECORDS = 8;
+const RECORDS_A_PACKET = 8;
 
 export type Admission = 'admitted' | 'too many from one source' | 'too many from all sources';
 
@@ -23,7 +23,7 @@ export class FloodGate {
 
   /** @param now milliseconds of a clock that only goes forward @param records as many as the packet claims, with its questions */
   admit(source: string, now: number, records = 1): Admission {
-    const count = Math.max(1, Math.ceil(records / RECORDS));
+    const count = Math.max(1, Math.ceil(records / RECORDS_A_PACKET));
     this.#turn(now);
     const before = this.#bySource.get(source) ?? 0;
     if (before >= PER_SOURCE) return 'too many from one source';

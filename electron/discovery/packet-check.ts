@@ -33,6 +33,7 @@ const CODES = 0x780f;
 export function recordsIn(bytes: Buffer): number {
   if (bytes.length < HEADER_BYTES) return 0;
   const claimed = [4, 6, 8, 10].reduce((sum, at) => sum + bytes.readUInt16BE(at), 0);
+  // One that claims more is refused before any of them is read.
   return claimed > MAX_QUESTIONS + MAX_RECORDS ? 0 : claimed;
 }
 
