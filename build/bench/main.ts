@@ -15,6 +15,7 @@ import { loop } from './loop.ts';
 import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
 import { overload } from './misfortune/overload.ts';
+import { slowLine } from './misfortune/slow-line.ts';
 import { beginning, type Options, readOptions, usage } from './options.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
@@ -31,6 +32,7 @@ const PARTS: readonly Part[] = [
   calm,
   misfortune,
   overload,
+  slowLine,
   growth,
   jobs,
   size,

@@ -2,6 +2,7 @@
  * The consensus core: Raft as a pure function from inputs to effects. No clock, no I/O, and no
  * randomness but what is handed in. The rules are in the modules beside this one; here they meet.
  */
+import { isSendingSnapshot } from './catching-up.ts';
 import { applyCommitted } from './commit.ts';
 import { isMember } from './configuration.ts';
 import { heal } from './damage.ts';
@@ -58,6 +59,7 @@ export function createCore(options: CoreOptions): Core {
     step: (input) => step(server, input),
     view: () => view(server),
     calmTicks: () => calmTicks(server),
+    isSendingSnapshot: () => isSendingSnapshot(server),
   };
 }
 

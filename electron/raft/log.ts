@@ -138,19 +138,19 @@ export class Log {
     this.#entries.length = Math.min(this.#entries.length, index - this.firstIndex);
   }
 
-  /** Takes note of a newer snapshot and drops what lies further behind it than is to be kept. */
-  compact(snapshot: SnapshotMeta, keep: Readonly<{ entries: number; bytes: number }>): void {
+  /** Takes note of a newer snapshot and drops the entries up to `index`, which it covers. */
+  compact(snapshot: SnapshotMeta, index: Index): void {
     invariant(this.termAt(snapshot.index) === snapshot.term, `snapshot ${snapshot.index} is not of this log`);
+    invariant(index <= snapshot.index, `snapshot ${snapshot.index} does not cover ${index}`);
     this.#snapshot = snapshot;
-    const index = this.#keptFrom(snapshot.index, keep);
     const term = this.termAt(index);
     invariant(term !== null, `no term at ${index}`);
     this.#entries.splice(0, index - this.#base.index);
     this.#base = { index, term };
   }
 
-  /** The index behind which this much lies up to `to`. */
-  #keptFrom(to: Index, { entries, bytes }: Readonly<{ entries: number; bytes: number }>): Index {
+  /** The lowest index behind which at most this much lies up to `to`, all of it in memory. */
+  backFrom(to: Index, { entries, bytes }: Readonly<{ entries: number; bytes: number }>): Index {
     const least = Math.max(this.#base.index, to - entries);
     let index = to;
     for (let kept = 0; index > least; index--) {

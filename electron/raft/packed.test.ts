@@ -70,7 +70,8 @@ describe('a log that packs what is applied', () => {
           for (const log of [packing, plain]) {
             if (step === 'add') log.append(added);
             if (step === 'truncate') log.truncateFrom(applied + 1 + n);
-            if (step === 'compact') log.compact(covered, { entries: n, bytes: 10_000 });
+            if (step === 'compact')
+              log.compact(covered, log.backFrom(covered.index, { entries: n, bytes: 10_000 }));
             if (step === 'reset') log.reset(covered);
           }
           const read = (log: Log) => [

@@ -4,6 +4,18 @@ import type { CoreOptions, Index, Progress, SnapshotMeta } from './types.ts';
 /** An append that is not acknowledged yet: its last index, and the bytes of its entries. */
 export type InFlight = Readonly<{ last: Index; bytes: number }>;
 
+/** A snapshot that is being sent, one chunk at a time. */
+export type Transfer = {
+  readonly snapshot: SnapshotMeta;
+  /** Of the chunk under way. */
+  offset: number;
+  /** Ticks since that was last sent, and after how many it is sent again. */
+  quietTicks: number;
+  timeoutTicks: number;
+  /** It was sent more than once. */
+  isRepeated: boolean;
+};
+
 export type PeerProgress = {
   /**
    * probe: where the logs part is being found, one append at a time. replicate: appends are pipelined.
@@ -22,8 +34,8 @@ export type PeerProgress = {
   inflight: InFlight[];
   /** probe: one is under way. */
   probing: boolean;
-  /** snapshot: what is being sent, and the offset of the chunk under way. */
-  transfer: { snapshot: SnapshotMeta; offset: number; quietTicks: number } | null;
+  /** snapshot: what is being sent. */
+  transfer: Transfer | null;
   /** The highest heartbeat round it answered. */
   ackedRound: number;
   /** The highest commit index it was told. */
@@ -73,10 +85,10 @@ export function becomeReplicate(peer: PeerProgress): void {
   peer.transfer = null;
 }
 
-export function becomeSnapshot(peer: PeerProgress, snapshot: SnapshotMeta): void {
+export function becomeSnapshot(peer: PeerProgress, snapshot: SnapshotMeta, timeoutTicks: number): void {
   peer.state = 'snapshot';
   peer.inflight = [];
-  peer.transfer = { snapshot, offset: 0, quietTicks: 0 };
+  peer.transfer = { snapshot, offset: 0, quietTicks: 0, timeoutTicks, isRepeated: false };
 }
 
 /** Whether another append may be on the way to it: bounded by count, for small ones, and by bytes, for large ones. */

@@ -1,4 +1,5 @@
 /** Follower: receiving a snapshot in chunks and becoming it (Raft §7, fig. 13). */
+import { dispensable } from './catching-up.ts';
 import { advanceCommit } from './commit.ts';
 import { contradicted, follow } from './following.ts';
 import { invariant } from './invariant.ts';
@@ -69,8 +70,7 @@ export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
 export function compact(server: Server, snapshot: SnapshotMeta): void {
   if (snapshot.index <= (server.log.snapshot?.index ?? 0)) return;
   invariant(snapshot.index <= server.applied, `snapshot ${snapshot.index} of what is not applied`);
-  const { keepBehindSnapshot: entries, keepBehindSnapshotBytes: bytes } = server.options;
-  server.log.compact(snapshot, { entries, bytes });
+  server.log.compact(snapshot, dispensable(server, snapshot.index));
   server.configurations.compacted(snapshot);
   server.durability.covered(snapshot.index);
   restartTransfers(server);

@@ -258,6 +258,8 @@ export type CoreOptions = Readonly<{
   /** Entries kept in memory behind a snapshot for followers that are a little late, and their bytes at most. */
   keepBehindSnapshot: number;
   keepBehindSnapshotBytes: number;
+  /** Bytes of entries kept there at most for a follower that is being sent them. */
+  catchUpBytes: number;
   /** Uniform in [0, 1); seeded by the caller. */
   random: () => number;
 }>;
@@ -306,4 +308,6 @@ export type Core = Readonly<{
   view: () => CoreView;
   /** So many ticks may pass at once, since nothing is due here sooner: it leads, or heard of its leader lately. 1: none may. */
   calmTicks: () => number;
+  /** Whether a newer snapshot would make somebody begin anew who is receiving this one. */
+  isSendingSnapshot: () => boolean;
 }>;

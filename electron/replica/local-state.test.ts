@@ -26,6 +26,7 @@ it('goes on where two snapshots came in so fast that loading the first gives the
     checkpoint: () => undefined,
     applied: () => undefined,
     behind: () => undefined,
+    putOff: () => false,
     compacted: () => undefined,
     dropped: () => undefined,
     failed: (cause) => failures.push(cause),

@@ -13,7 +13,7 @@ import { ApplyQueue } from './apply-queue.ts';
 import { isLarge, Machine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
-import { type SnapshotEvents, Snapshotter } from './snapshotter.ts';
+import { type PutOff, type SnapshotEvents, Snapshotter } from './snapshotter.ts';
 
 export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 'roster'> &
   SnapshotEvents &
@@ -26,6 +26,8 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
     applied: (index: Index) => void;
     /** Whether more is to be applied than this node should hold: told when it changes. */
     behind: (behind: boolean) => void;
+    /** Asked when a snapshot is due. */
+    putOff: PutOff;
   }>;
 
 type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
@@ -46,7 +48,7 @@ export class LocalState {
   constructor(storage: Storage, every: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
     this.#on = on;
     this.#every = every;
-    this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on);
+    this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on, on.putOff);
     this.#queue = new ApplyQueue({
       prepare: (entry) => (isLarge(entry) || this.#isCheckpoint(entry) ? this.#prepare(entry) : NO_STEPS),
       applyEntry: (entry) => this.#apply(entry),

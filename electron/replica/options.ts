@@ -30,6 +30,8 @@ export type Timing = Readonly<{
   snapshotBytes: number;
   /** Entries kept behind a snapshot, so that whoever was away for a moment needs no snapshot. */
   keepBehindSnapshot: number;
+  /** Bytes of entries that a leader holds for who catches up, before a snapshot and behind it (`raft/catching-up.ts`). */
+  catchUpBytes: number;
   /** Entries that are committed and wait to be applied, in bytes: beyond that this node is behind (`raft/pressure.ts`). */
   unappliedBytes: number;
   /** Entries between comparisons of what the replicas hold. */
@@ -48,6 +50,7 @@ export const defaultTiming: Timing = {
   snapshotEntries: 25_000,
   snapshotBytes: 16 * 1024 * 1024,
   keepBehindSnapshot: 1_000,
+  catchUpBytes: 32 * 1024 * 1024,
   unappliedBytes: 16 * 1024 * 1024,
   digestEntries: 1_024,
 };
@@ -109,6 +112,7 @@ export function coreOptions(options: ReplicaOptions, timing: Timing): CoreOption
     maxUncommittedBytes: 16 * 1024 * 1024,
     keepBehindSnapshot: timing.keepBehindSnapshot,
     keepBehindSnapshotBytes: 4 * 1024 * 1024,
+    catchUpBytes: timing.catchUpBytes,
     random: options.random ?? Math.random,
   };
 }

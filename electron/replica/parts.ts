@@ -159,6 +159,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     checkpoint: (checkpoint) => comparison.reached(checkpoint),
     applied: (index) => outbox.applied(index),
     behind: (behind) => driver.input({ type: 'behind', behind }),
+    putOff: (bytes) => bytes < timing.catchUpBytes && core.isSendingSnapshot(),
     compacted: (snapshot) => driver.input({ type: 'compacted', snapshot }),
     dropped,
     failed,

@@ -12,6 +12,9 @@ const AT_REST = 10;
 
 type SnapshotEvery = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
 
+/** Whether one that is due is to wait, with so many bytes of entries applied since the last. */
+export type PutOff = (bytes: number) => boolean;
+
 export type SnapshotEvents = Readonly<{
   /** A snapshot of this state is durable. */
   compacted: (snapshot: SnapshotMeta) => void;
@@ -28,6 +31,7 @@ export class Snapshotter {
   readonly #storage: Storage;
   readonly #every: SnapshotEvery;
   readonly #on: SnapshotEvents;
+  readonly #putOff: PutOff;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
   /** What the last one that was begun would have covered: one that found no room is not tried again at once. */
@@ -40,11 +44,18 @@ export class Snapshotter {
   #stopped = false;
 
   /** @param index of the newest snapshot in storage */
-  constructor(storage: Storage, every: SnapshotEvery, index: Index, on: SnapshotEvents) {
+  constructor(
+    storage: Storage,
+    every: SnapshotEvery,
+    index: Index,
+    on: SnapshotEvents,
+    putOff: PutOff = () => false,
+  ) {
     this.#storage = storage;
     this.#every = every;
     this.#index = index;
     this.#on = on;
+    this.#putOff = putOff;
   }
 
   /** What the newest snapshot covers. */
@@ -71,7 +82,8 @@ export class Snapshotter {
     const { snapshotEntries, snapshotBytes } = this.#every;
     const entries = when === 'at rest' ? snapshotEntries / AT_REST : snapshotEntries;
     const isLarge = this.#bytes >= Math.max(snapshotBytes, this.#size);
-    if (machine.index - Math.max(this.#index, this.#begun) >= entries || isLarge) this.#begin(machine);
+    const isDue = machine.index - Math.max(this.#index, this.#begun) >= entries || isLarge;
+    if (isDue && !this.#putOff(this.#bytes)) this.#begin(machine);
   }
 
   /** The file of the newest one has gone bad: the state in memory makes another. */

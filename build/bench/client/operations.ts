@@ -19,7 +19,7 @@ const NOTE = 'A note of two hundred characters, as somebody who changed a nozzle
   .repeat(3)
   .slice(0, 190);
 
-export const spoolId = (n: number): string => `S-${n % SPOOLS}`;
+export const spoolId = (n: number, spools = SPOOLS): string => `S-${n % spools}`;
 
 export type Asked =
   | Readonly<{ request: 'execute'; params: Params<'execute'> }>

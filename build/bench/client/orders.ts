@@ -1,10 +1,10 @@
 /** What the benchmark tells its clients' process, and what comes back. */
 import { z } from 'zod';
-import { OPERATIONS } from './operations.ts';
+import { OPERATIONS, SPOOLS } from './operations.ts';
 
 export const Orders = z.discriminatedUnion('kind', [
-  /** Add what the operations refer to. */
-  z.object({ kind: z.literal('lay'), url: z.url() }),
+  /** Add what the operations refer to; with `spools`, so many of those in all. */
+  z.object({ kind: z.literal('lay'), url: z.url(), spools: z.int().min(SPOOLS).optional() }),
   /** Write until something is acknowledged; `run` as below. */
   z.object({ kind: z.literal('first'), url: z.url(), run: z.string().min(1).max(24) }),
   /** Each client asks for all spools over REST, and anew as soon as it has them or has waited for `patienceMs`. */

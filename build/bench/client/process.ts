@@ -31,7 +31,7 @@ const NOTHING: Counted = { latencies: new Float64Array(), seconds: 0, refused: 0
 function carryOut(order: Order): Promise<Partial<Counted>> {
   switch (order.kind) {
     case 'lay':
-      return lay(order.url);
+      return lay(order);
     case 'first':
       return first(order);
     case 'list':
@@ -42,18 +42,18 @@ function carryOut(order: Order): Promise<Partial<Counted>> {
 }
 
 /** Adds what the operations refer to. */
-async function lay(url: string): Promise<Partial<Counted>> {
+async function lay({ url, spools = SPOOLS }: Extract<Order, { kind: 'lay' }>): Promise<Partial<Counted>> {
   const line = await ConsoleLine.open(url);
   const product = { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black' };
-  for (let from = 0; from < SPOOLS; from += BATCH) {
+  for (let from = 0; from < spools; from += BATCH) {
     const commands = Array.from({ length: BATCH }, (_, n) => ({
       type: 'spool.create',
-      id: spoolId(from + n),
+      id: spoolId(from + n, spools),
       filament: { product },
       totalMg: 1_000_000,
       remainingMg: 1_000_000,
     }));
-    await untilDone(line, { key: `lay-${from}-of-${SPOOLS}`, command: { type: 'batch', commands } });
+    await untilDone(line, { key: `lay-${from}-of-${spools}`, command: { type: 'batch', commands } });
   }
   line.close();
   return {};

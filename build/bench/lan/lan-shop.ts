@@ -123,9 +123,18 @@ export class LanShop {
 
   /** Bytes that it has sent to the others. */
   sent(number: number): number {
+    return this.#bytes(number, 'tx');
+  }
+
+  /** Bytes that have reached it. */
+  received(number: number): number {
+    return this.#bytes(number, 'rx');
+  }
+
+  #bytes(number: number, way: 'tx' | 'rx'): number {
     const told = execFileSync('ip', ['-n', this.#host(number).namespace, '-s', '-j', 'link', 'show', 'eth0']);
-    const [link] = JSON.parse(told.toString()) as { stats64: { tx: { bytes: number } } }[];
-    return link?.stats64.tx.bytes ?? 0;
+    const [link] = JSON.parse(told.toString()) as { stats64: Record<typeof way, { bytes: number }> }[];
+    return link?.stats64[way].bytes ?? 0;
   }
 
   /** Nothing passes between it and the others, and nobody is told. */
@@ -135,6 +144,11 @@ export class LanShop {
 
   reconnect(number: number): void {
     this.#host(number).side('A');
+  }
+
+  /** As `Host.throttle`. */
+  throttle(number: number, megabits: number): () => void {
+    return this.#host(number).throttle(megabits);
   }
 
   /** Each computer loses that share (0 to 1) of the packets that reach it, until the returned function is called. */

@@ -39,6 +39,7 @@ const defaults = {
   maxUncommittedBytes: 100_000,
   keepBehindSnapshot: 3,
   keepBehindSnapshotBytes: 1_000_000,
+  catchUpBytes: 0,
   chunkBytes: 100,
 };
 

@@ -47,6 +47,7 @@ export class Lone {
       maxUncommittedBytes: 10_000,
       keepBehindSnapshot: 0,
       keepBehindSnapshotBytes: 1_000_000,
+      catchUpBytes: 1_000_000,
       random: new Random(7).next,
       ...options,
     });

@@ -54,6 +54,7 @@ export function drawCluster(random: Random, seed: number, nodes: number | undefi
     stalledDiskTicks: random.between(8, 20),
     maxUncommittedBytes: random.pick([300, 3_000]),
     keepBehindSnapshot: random.pick([0, 0, 2, 10]),
+    catchUpBytes: random.pick([0, 0, 500, 10_000]),
     chunkBytes: random.pick([60, 200, 1_000]),
   });
 }

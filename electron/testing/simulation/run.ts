@@ -85,6 +85,7 @@ class Run {
       digestEntries: 16,
       snapshotEntries: random.pick([20, 60, 10_000]),
       keepBehindSnapshot: random.pick([0, 0, 10]),
+      catchUpBytes: random.pick([0, 10_000, 1_000_000]),
     };
     const violated = (cause: unknown) => (this.#failure ??= cause);
     const around = {
