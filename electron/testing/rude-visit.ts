@@ -1,0 +1,117 @@
+/** One connection of somebody who speaks real TLS, spoils it on the wire, and leaves without manners. */
+import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
+import type { TLSSocket } from 'node:tls';
+import fc from 'fast-check';
+import { MAX_PIPELINED } from '../http/pipelining.ts';
+
+const record = (type: number, length: number) =>
+  Buffer.concat([Buffer.from([type, 3, 3, length >> 8, length & 255]), Buffer.alloc(length)]);
+
+/** The pieces in which those bytes are sent instead. */
+const HARMS = {
+  none: (bytes) => [bytes],
+  split: (bytes, at) => [bytes.subarray(0, at), bytes.subarray(at, at + 1), bytes.subarray(at + 1)],
+  truncated: (bytes, at) => [bytes.subarray(0, at)],
+  mutated: (bytes, at) => [bytes.map((byte, n) => (n === at ? ~byte : byte))],
+  doubled: (bytes) => [bytes, bytes],
+  'broken record behind': (bytes, at) => [Buffer.concat([bytes, record(20 + (at % 4), 30)])],
+  'long record behind': (bytes) => [bytes, record(23, 60_000)],
+} satisfies Record<string, (bytes: Buffer, at: number) => Uint8Array[]>;
+
+const ENDS = {
+  'half-close': (socket) => socket.end(),
+  close: (socket) => socket.destroy(),
+  reset: (socket) => socket.resetAndDestroy(),
+  'broken record': (socket) => socket.end(record(23, 30)),
+  close_notify: (_socket, tls) => tls.end(),
+} satisfies Record<string, (socket: Socket, tls: TLSSocket) => unknown>;
+
+const keyOf = <K extends string>(table: Record<K, unknown>) =>
+  fc.constantFrom(...(Object.keys(table) as K[]));
+
+export const rudeness = fc.record({
+  harm: keyOf(HARMS),
+  /** Which write of TLS is harmed, if it comes to so many: the first two are the handshake. */
+  write: fc.nat(3),
+  at: fc.oneof(fc.nat(10), fc.nat(2_000)),
+  /** How long an answer is waited for that may never come: drawn, so that the end meets the other side at any point. */
+  patienceMs: fc.constantFrom(0, 2, 20, 200),
+  end: keyOf(ENDS),
+});
+type Rudeness = typeof rudeness extends fc.Arbitrary<infer T> ? T : never;
+
+/** How far it came: a finished handshake, an alert of the other side's TLS, something decrypted. */
+export type Reached = 'secured' | 'alerted' | 'answered';
+
+/** Resolves once it has left; `socket`, which is connected, may be half open then. */
+export async function visitRudely(
+  socket: Socket,
+  secure: (line: Duplex) => TLSSocket,
+  says: readonly (string | Buffer)[],
+  { harm, write, at, patienceMs, end }: Rudeness,
+): Promise<ReadonlySet<Reached>> {
+  const reached = new Set<Reached>();
+  let writes = 0;
+  const send = async (bytes: Buffer) => {
+    const now = writes++ === write ? harm : 'none';
+    for (const piece of HARMS[now](bytes, at % bytes.length)) {
+      if (socket.writable) socket.write(piece);
+      await turn();
+    }
+    if (now !== 'none' && now !== 'split') line.emit('spoilt');
+  };
+  const line = new Duplex({
+    read: () => undefined,
+    write: (bytes: Buffer, _encoding, done) => void send(bytes).then(() => done()),
+    final: (done) => void socket.end(done),
+  });
+  socket.on('data', (chunk) => line.push(chunk));
+  const tls = secure(line)
+    .on('secureConnect', () => reached.add('secured'))
+    .on('data', () => reached.add('answered'))
+    .on('error', ({ message }: Error) => message.includes('alert') && reached.add('alerted'));
+  const next = (stream: Duplex, event: string) => new Promise((resolve) => stream.once(event, resolve));
+  const over = Promise.race([next(socket, 'end'), next(socket, 'close')]);
+
+  await Promise.race([over, next(tls, 'secureConnect'), next(line, 'spoilt').then(() => pause(patienceMs))]);
+  for (const words of reached.has('secured') ? says : []) {
+    tls.write(words);
+    await Promise.race([over, next(tls, 'data'), pause(patienceMs)]);
+  }
+  const canNotify = reached.has('secured') && !reached.has('alerted') && tls.writable;
+  if (socket.writable) ENDS[end === 'close_notify' && !canNotify ? 'half-close' : end](socket, tls);
+  return reached;
+}
+
+/** What is written at once to the port for devices. */
+export function rudeRequests(port: number, token: string): fc.Arbitrary<string> {
+  const request = (asked: string, ...headers: string[]) =>
+    [`${asked} HTTP/1.1`, `Host: 127.0.0.1:${port}`, ...headers, '\r\n'].join('\r\n');
+  const bearer = `Authorization: Bearer ${token}`;
+  const upgrade = [
+    'Connection: Upgrade',
+    'Sec-WebSocket-Version: 13',
+    `Sec-WebSocket-Key: ${'A'.repeat(22)}==`,
+  ];
+  const post = request('POST /device/session', 'Content-Type: application/json', 'Content-Length: 60000');
+  const single = [[], [bearer]].flatMap((shown) => [
+    ...['HEAD /', 'GET /device', 'GET /%zz', 'CONNECT a:1', 'no'].map((asked) => request(asked, ...shown)),
+    ...['websocket', 'h2c'].map((to) => request('GET /console', ...upgrade, `Upgrade: ${to}`, ...shown)),
+  ]);
+  const times = fc.constantFrom(1, 1, 8, MAX_PIPELINED + 2);
+  return fc.oneof(
+    {
+      weight: 3,
+      arbitrary: fc.tuple(fc.constantFrom(post, ...single), times).map(([one, n]) => one.repeat(n)),
+    },
+    // A file ends with a write of nothing.
+    { weight: 3, arbitrary: fc.constantFrom(1, 8).map((n) => request('GET /', bearer).repeat(n)) },
+    // A body that waits behind an answer without end makes HTTP stop reading.
+    {
+      weight: 1,
+      arbitrary: fc.nat(50_000).map((n) => request('GET /api/v2/events', bearer) + post + ' '.repeat(n)),
+    },
+  );
+}

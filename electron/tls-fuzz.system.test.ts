@@ -1,0 +1,137 @@
+/**
+ * Both ports that strangers reach, in a real process: what goes wrong between `RationedStream` and Node's TLS ends a process or
+ * keeps a socket, and throws at nobody. `PRINTRAFT_FUZZ_SEED` draws other visits; their keys and timing are never the same.
+ */
+import { once } from 'node:events';
+import { readdir, readlink } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
+import { get } from 'node:https';
+import { connect, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { connect as connectTls, createSecureContext, type TLSSocket } from 'node:tls';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { DeviceAdded } from '../shared/contract/devices.ts';
+import { MAX_STREAMS } from './http/v2/events.ts';
+import { encodeFrame } from './links/frames.ts';
+import { helloFrame } from './links/hello.ts';
+import { BULK_PROTOCOL, credentialsOf, JOIN_PROTOCOL, LINK_PROTOCOL, secureDial } from './links/secure.ts';
+import { helloOf } from './links/testing/nodes.ts';
+import { TestShop } from './links/testing/shop.ts';
+import { MAX_STRANGER_BYTES } from './rations/rationed-stream.ts';
+import { freePorts } from './testing/free-ports.ts';
+import { started } from './testing/place.ts';
+import { type Reached, rudeness, rudeRequests, visitRudely } from './testing/rude-visit.ts';
+import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
+
+const SEED = Number(process.env.PRINTRAFT_FUZZ_SEED ?? 1);
+const AT_ONCE = 8;
+/** None is a member's, and none comes so often that it is turned away before TLS. */
+const addressOf = (visit: number) => `127.0.1.${1 + (visit % 200)}`;
+
+async function socketsOf(pid: number): Promise<string[]> {
+  const fds = await readdir(`/proc/${pid}/fd`).catch(() => []);
+  const links = await Promise.all(fds.map((fd) => readlink(`/proc/${pid}/fd/${fd}`).catch(() => '')));
+  return links.filter((link) => link.startsWith('socket:'));
+}
+
+async function workstation(...flags: string[]): Promise<ShopProcesses> {
+  const shop = await startShop({ workstations: 1, flags: () => flags });
+  onTestFinished(() => shop.stopAll());
+  return shop;
+}
+
+/** Not `addPrinter`, whose connection would stay among the sockets. */
+const write = (shop: ShopProcesses) =>
+  fetch(`${shop.url(1)}/api/v1/printers`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', connection: 'close' },
+    body: JSON.stringify({ id: crypto.randomUUID(), company: 'Prusa', model: 'MK4S' }),
+  });
+
+async function bears(
+  shop: ShopProcesses,
+  port: number,
+  dials: readonly ((line: Duplex) => TLSSocket)[],
+  words: fc.Arbitrary<string | Buffer>,
+  count: number,
+): Promise<void> {
+  const visit = fc.tuple(fc.constantFrom(...dials), fc.array(words, { maxLength: 3 }), rudeness);
+  const visits = fc.sample(visit, { seed: SEED, numRuns: count, unbiased: true }).entries();
+  const before = await socketsOf(shop.pid(1));
+  const reached: ReadonlySet<Reached>[] = [];
+  const sockets: Socket[] = [];
+  onTestFinished(() => sockets.forEach((socket) => socket.destroy()));
+  const visitor = async () => {
+    for (const [n, drawn] of visits) {
+      const socket = connect({ host: '127.0.0.1', port, localAddress: addressOf(n), allowHalfOpen: true });
+      sockets.push(socket.setNoDelay().on('error', () => undefined));
+      await once(socket, 'connect');
+      reached.push(await visitRudely(socket, ...drawn));
+    }
+  };
+  const kept = async () => {
+    // A stream of events may learn only by its next one that nobody reads it.
+    await write(shop);
+    return (await socketsOf(shop.pid(1))).filter((socket) => !before.includes(socket));
+  };
+  try {
+    await Promise.all(Array.from({ length: AT_ONCE }, visitor));
+    // Who has closed one half and still reads events is served rightly. All others are the workstation's to close.
+    for (const socket of sockets) socket.once('data', () => socket.destroy());
+    await expect.poll(kept).toEqual([]);
+    expect((await write(shop)).status).toBe(201);
+  } catch (cause) {
+    // What it said last tells more than a connection that was refused.
+    const { code } = await shop.kill(1);
+    const fate = code === null ? 'was killed' : `ended with ${code}`;
+    throw new Error(`Seed ${SEED}: it ${fate}, and said: ${shop.stderr(1).slice(-2_000)}`, { cause });
+  }
+  const share = (what: Reached) => reached.filter((it) => it.has(what)).length / count;
+  expect(share('secured')).toBeGreaterThan(0.5);
+  expect(share('answered')).toBeGreaterThan(0.02);
+  expect(share('alerted')).toBeGreaterThan(0.02);
+}
+
+describe.runIf(process.platform === 'linux')('a workstation bears spoilt TLS and keeps nothing', () => {
+  it('on the port for links', async () => {
+    const shop = await workstation();
+    const [, port = 0] = shop.ports(1);
+    const credentials = credentialsOf(await new TestShop().identityOf('a'));
+    const dials = [LINK_PROTOCOL, BULK_PROTOCOL, JOIN_PROTOCOL].map(
+      (protocol) => (line: Duplex) => secureDial(line, credentials, protocol),
+    );
+    const words = fc.oneof(
+      fc.constantFrom(null, 'nonsense', helloFrame(helloOf('a'), [], shop.id(1))).map(encodeFrame),
+      fc.constantFrom(100, 5_000, MAX_STRANGER_BYTES).map((bytes) => Buffer.alloc(bytes, encodeFrame(null))),
+      fc.uint8Array({ minLength: 1 }).map((bytes) => Buffer.from(bytes)),
+    );
+    await bears(shop, port, dials, words, 300);
+  });
+
+  it('on the port for devices, also from who has a token and is sent files and events', async () => {
+    const [port = 0] = await freePorts(1);
+    const shop = await workstation('--lan-http', `127.0.0.1:${port}`);
+    await shop.process(1).said(/Devices with a token/);
+    const env = { PRINTRAFT_HTTP: new URL(shop.url(1)).host };
+    const adding = started('printraft', ['devices', 'add', 'Tablet', '--json'], { env });
+    await adding.ended;
+    const { token } = DeviceAdded.parse(JSON.parse(adding.stdout));
+    const dials = (['TLSv1.2', 'TLSv1.3'] as const).map((maxVersion) => {
+      const secureContext = createSecureContext({ maxVersion, ca: [] });
+      return (socket: Duplex) => connectTls({ socket, secureContext, rejectUnauthorized: false });
+    });
+    await bears(shop, port, dials, rudeRequests(port, token), 1_000);
+    // A stream of events can outlast its socket, and would keep its place for good.
+    const listen = async () => {
+      const headers = { authorization: `Bearer ${token}` };
+      const asking = get(`https://127.0.0.1:${port}/api/v2/events`, { headers, rejectUnauthorized: false });
+      const [response] = (await once(
+        asking.on('error', () => undefined),
+        'response',
+      )) as [IncomingMessage];
+      return response.resume().statusCode;
+    };
+    for (let n = 1; n <= MAX_STREAMS; n++) await expect.poll(listen, { message: `stream ${n}` }).toBe(200);
+  });
+});
