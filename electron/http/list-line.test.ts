@@ -8,7 +8,8 @@ import { call, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { ownTurn } from '../viewer/turns.ts';
 import { Unavailable } from '../workstation-interface.ts';
-import { createListLine, MAX_LISTS } from './list-line.ts';
+import { createListLine, MAX_LISTS, SHORT_LINE } from './list-line.ts';
+import { IN_A_ROW } from './patience.ts';
 import { soon } from './v2/testing/soon.ts';
 
 /** More than the buffers of a connection take. */
@@ -59,6 +60,39 @@ it('none is made for who gave up waiting', async () => {
   await caller('b');
   begun.get('first')?.('[]');
   await soon(later).toEqual(['b']);
+});
+
+describe('once many in a row have given up', () => {
+  const turns = async () => {
+    for (let turn = 0; turn < 2 * MAX_LISTS; turn++) await ownTurn();
+  };
+  /** All places come free for `old`, which has waited as long as those, and so many new callers. */
+  async function freedFor(callers: number) {
+    vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { begun, caller, later } = await slowLists();
+    const impatient = [];
+    for (let n = 0; n < IN_A_ROW; n++) impatient.push(await caller('impatient'));
+    await caller('old');
+    vi.advanceTimersByTime(10_000);
+    for (const { giveUp } of impatient) await giveUp();
+    for (let n = 1; n <= callers; n++) await caller(`new-${n}`);
+    for (const made of [...begun.values()]) made('[]');
+    await turns();
+    return later;
+  }
+
+  it('who is about to comes last', async () => {
+    expect((await freedFor(3))()).toEqual(['new-1', 'new-2', 'new-3', 'old']);
+  });
+
+  it('a long line begins two at a time, and two more where those take long', async () => {
+    const later = await freedFor(2 * SHORT_LINE);
+    expect(later()).toEqual(['new-1', 'new-2']);
+    vi.advanceTimersByTime(500);
+    await turns();
+    expect(later()).toHaveLength(4);
+  });
 });
 
 it('one that is being made keeps its place when its caller gives up', async () => {

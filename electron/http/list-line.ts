@@ -7,11 +7,18 @@ import type { ServerResponse } from 'node:http';
 import { ownTurn } from '../viewer/turns.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { breakOffUnread, whenOver, whenUnread } from './long-answers.ts';
+import { Patience } from './patience.ts';
 
 /** So many are made or sent at a time. */
 export const MAX_LISTS = 16;
 /** Where all of them have not been read on for so long, and somebody waits, they are broken off. One place keeps the line going. */
 const STUCK_MS = 2_000;
+/** Where patience has run out so many are under way, to be done the sooner; each counts for that only so long. */
+const [MAX_FRESH, FRESH_MS] = [2, 500];
+/** Not in a line of up to so many: lists that are slow to send would leave places empty, and make it long. */
+export const SHORT_LINE = 2 * MAX_LISTS;
+
+type Caller = Readonly<{ response: ServerResponse; since: number; enter: () => void }>;
 
 /**
  * Resolves with what `make` gives, which is called once there is room and in a turn of its own. Rejects with Unavailable where the
@@ -24,17 +31,28 @@ export function createListLine(
   workstation: Pick<Workstation, 'watch'>,
   unreadMs?: number,
 ): (response: ServerResponse) => InLine {
-  const waiting = new Set<() => void>();
+  const waiting = new Set<Caller>();
+  const patience = new Patience();
+  const fresh = new Map<ServerResponse, NodeJS.Timeout>();
   const stuck = new Set<ServerResponse>();
   let inside = 0;
   const admit = () => {
     if (waiting.size > 0 && stuck.size === MAX_LISTS) for (const response of stuck) response.destroy();
-    for (const enter of waiting) {
-      if (inside >= MAX_LISTS) return;
-      waiting.delete(enter);
+    const now = performance.now();
+    const isPaced = () => patience.hasRunOut(now) && waiting.size > SHORT_LINE;
+    while (inside < MAX_LISTS && (fresh.size < MAX_FRESH || !isPaced())) {
+      const caller = patience.next(waiting, now);
+      if (caller === undefined) return;
+      waiting.delete(caller);
       inside += 1;
-      enter();
+      fresh.set(caller.response, setTimeout(giveWay, FRESH_MS, caller.response));
+      caller.enter();
     }
+  };
+  const giveWay = (response: ServerResponse) => {
+    clearTimeout(fresh.get(response));
+    fresh.delete(response);
+    admit();
   };
   const watch = (response: ServerResponse) => {
     breakOffUnread(response, unreadMs);
@@ -47,12 +65,19 @@ export function createListLine(
   const leave = (response: ServerResponse) => {
     stuck.delete(response);
     inside -= 1;
-    admit();
+    giveWay(response);
   };
-  const untilRoom = (over: Promise<unknown>) =>
+  const untilRoom = (response: ServerResponse, over: Promise<unknown>) =>
     new Promise<void>((enter, reject) => {
-      void over.then(() => waiting.delete(enter) && reject(gone()));
-      waiting.add(enter);
+      // How long that one waited is not known.
+      if (response.destroyed) return reject(gone());
+      const caller = { response, since: performance.now(), enter };
+      void over.then(() => {
+        if (response.writableEnded) patience.served();
+        else if (waiting.size > 0 && !stuck.has(response)) patience.gaveUp(caller.since, performance.now());
+        if (waiting.delete(caller)) reject(gone());
+      });
+      waiting.add(caller);
       admit();
     });
 
@@ -61,7 +86,7 @@ export function createListLine(
     const replaced = new AbortController();
     const reset = () => replaced.abort(new Unavailable('the records were replaced meanwhile'));
     void over.then(workstation.watch({ changes: () => undefined, reset }));
-    await untilRoom(over);
+    await untilRoom(response, over);
     try {
       await ownTurn();
       if (response.destroyed) throw gone();

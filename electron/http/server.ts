@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
+import { leaveTurnFree } from '../viewer/turns.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import type { Log } from '../viewer/log.ts';
 import { closerOf, createApp, MAX_CONNECTIONS, portOf } from './app.ts';
@@ -66,6 +67,8 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
   const { workstation, build, log } = options;
   const host = assertHttpHost(options.host);
   const app = createApp(workstation, log);
+  // Node accepts one connection a turn: with a slice of a list in each, callers would pile up unseen in the system's backlog.
+  app.server.on('connection', leaveTurnFree);
   const port = () => portOf(app) ?? options.port;
   const judge = (request: IncomingMessage): Refused | null => {
     const refusal = refusalOf(claimOf(request), loopbackSite(port()));

@@ -4,6 +4,11 @@
  */
 const waiting: (() => void)[] = [];
 
+/** So many turns in a row are left free at most. */
+export const MAX_FREE_TURNS = 8;
+let isToBeFree = false;
+let freeTurns = 0;
+
 /** Resolves in a later turn of the event loop, which no other caller of this shares. */
 export function ownTurn(): Promise<void> {
   return new Promise((resolve) => {
@@ -12,7 +17,14 @@ export function ownTurn(): Promise<void> {
   });
 }
 
+/** Long work that is waiting skips this turn, so that the next comes sooner. */
+export function leaveTurnFree(): void {
+  isToBeFree = waiting.length > 0;
+}
+
 function next(): void {
-  waiting.shift()?.();
+  freeTurns = isToBeFree && freeTurns < MAX_FREE_TURNS ? freeTurns + 1 : 0;
+  isToBeFree = false;
+  if (freeTurns === 0) waiting.shift()?.();
   if (waiting.length > 0) setImmediate(next);
 }
