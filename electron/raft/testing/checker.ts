@@ -47,6 +47,8 @@ export class Checker {
     if (message.type !== 'timeoutNow') return;
     // Whoever is told to lead has all that there is, and cannot lose it (dissertation §3.10).
     const successor = this.#nodes.find(({ id }) => id === to);
+    // A later leader may have replaced its entries; then it does not heed this one.
+    if ((successor?.disk.term ?? 0) > message.term) return;
     const { lastIndex } = node.mirror;
     const has = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
     must(has || successor?.disk.damaged === true, () => `${node.id} hands over to ${to}, which lacks some`);

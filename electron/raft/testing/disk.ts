@@ -35,6 +35,11 @@ export class SimDisk {
     return !this.hangs && this.#buffer.length + this.#tasks.length > 0;
   }
 
+  /** In which it would start after a crash now: a snapshot may be on disk before the write that holds its term. */
+  get term(): Term {
+    return Math.max(this.hardState.term, this.snapshot?.meta.term ?? 0);
+  }
+
   /** Whether the entry (or a snapshot that covers it) would be found after a crash now. */
   holds(index: Index, term: Term | null): boolean {
     if (index <= (this.snapshot?.meta.index ?? 0)) return true;

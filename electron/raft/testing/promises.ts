@@ -11,16 +11,15 @@ export function checkPromise({ id, disk, mirror }: SimNode, message: Message, to
   const { hardState } = disk;
   switch (message.type) {
     case 'vote':
-      return durable(hardState.term > term || (hardState.term === term && hardState.vote === id));
+      return durable(disk.term > term || (hardState.term === term && hardState.vote === id));
     case 'voteReply':
-      if (message.granted)
-        durable(hardState.term > term || (hardState.term === term && hardState.vote === to));
+      if (message.granted) durable(disk.term > term || (hardState.term === term && hardState.vote === to));
       return;
     case 'appendReply':
-      return durable(hardState.term >= term && disk.holds(message.match, mirror.termAt(message.match)));
+      return durable(disk.term >= term && disk.holds(message.match, mirror.termAt(message.match)));
     case 'snapshotReply':
       if (message.installed)
-        durable(hardState.term >= term && disk.holds(message.index, mirror.termAt(message.index)));
+        durable(disk.term >= term && disk.holds(message.index, mirror.termAt(message.index)));
       return;
     case 'append':
     case 'heartbeat':
