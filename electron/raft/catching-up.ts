@@ -23,7 +23,7 @@ export function dispensable(server: Server, covered: Index): Index {
   });
   const matches = answering(server, 'replicate')
     // Who cannot apply what it has is better off with a snapshot.
-    .filter(({ behind }) => !behind)
+    .filter(({ behind, match }) => !behind && match >= log.baseIndex)
     .map(({ match }) => match);
   const entries = covered - Math.min(covered, ...matches);
   const farthest = log.backFrom(covered, { entries, bytes: options.catchUpBytes });
