@@ -114,6 +114,7 @@ describe('a node with a damaged log', () => {
     // However much follows: of what the leader's predecessors committed nothing comes behind entry 4.
     lone.receive('b', { ...append, prevIndex: 4, prevTerm: 4, entries: entries(5, 4), commit: 5 });
     expect(lone.view).toMatchObject({ commit: 5, stable: 4, damaged: false });
+    lone.sync();
     lone.ticks(40);
     expect(lone.sent().some(({ message }) => message.type === 'preVote')).toBe(true);
   });

@@ -15,13 +15,21 @@ type Candidacy = MessageOf<'vote' | 'preVote'>;
 /** A unit of time without office: a leader that is silent for too long is given up. */
 export function tickElection(server: Server): void {
   server.sinceLeader += 1;
-  server.elapsed += 1;
+  // A candidate that waits for its disk has asked nobody yet: its time begins when it has.
+  server.elapsed = server.role === 'candidate' && waitsForDisk(server) ? 0 : server.elapsed + 1;
   if (!isTimeUp(server)) return;
   server.listening = false;
-  if (mayCampaign(server)) return startPreVote(server);
+  if (mayCampaign(server) && !waitsForDisk(server)) return startPreVote(server);
   resetTimer(server);
   becomeFollower(server, server.term, null);
 }
+
+/**
+ * Whose write has taken an election timeout cannot win meanwhile, for its own vote would come behind that. It would only have others
+ * give way, and end their candidacies with terms that it raises in memory.
+ */
+const waitsForDisk = ({ durability, options }: Server): boolean =>
+  durability.stalledTicks >= options.electionTicks;
 
 /** Who votes alone waits for nobody, so that a shop of one can be written to at once, and then for its own vote to be on disk. */
 function isTimeUp(server: Server): boolean {

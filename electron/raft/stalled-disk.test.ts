@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
+import { Lone } from './testing/lone.ts';
 
 /** Long enough for a stalled disk to be given up, and for an election after it. */
 const stalledDiskTicks = 30;
@@ -79,5 +80,33 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
       cluster.settle();
     }
     expect(cluster.leader?.id).toBe('n1');
+  });
+});
+
+describe('without a leader, one whose own disk hangs', () => {
+  const asked = (lone: Lone) => lone.sent().map(({ message }) => message.type);
+
+  it('gives up its leader and asks nobody, until its write has ended', () => {
+    const lone = new Lone();
+    lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
+    lone.ticks(100);
+    expect(lone.view.leader).toBeNull();
+    expect(asked(lone)).not.toContain('preVote');
+    lone.sync();
+    lone.ticks(20);
+    expect(asked(lone)).toContain('preVote');
+  });
+
+  it('waits for its own vote to be written, and goes on with that election then', () => {
+    const lone = new Lone();
+    lone.ticks(20);
+    lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
+    lone.sent();
+    lone.ticks(100);
+    expect(asked(lone)).toEqual([]);
+    lone.sync();
+    lone.ticks(9);
+    lone.receive('b', { type: 'voteReply', term: 1, granted: true });
+    expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
   });
 });
