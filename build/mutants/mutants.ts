@@ -32,7 +32,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'vote-forgotten',
-    foundAt: 277,
+    foundAt: 128,
     rule: 'the vote survives a restart (fig. 2)',
     file: 'raft/server.ts',
     find: 'vote: term === hardState.term ? hardState.vote : null,',
@@ -75,7 +75,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'old-term-by-counting',
-    foundAt: 530,
+    foundAt: 203,
     rule: 'entries of earlier terms are not committed by counting (§5.4.2, fig. 8)',
     file: 'raft/commit.ts',
     find: 'if (index <= server.commit || server.log.termAt(index) !== server.term) return false;',
@@ -126,6 +126,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lease-read',
+    foundAt: 60,
     rule: 'a read waits until a majority confirms the leader (dissertation §6.4)',
     file: 'raft/reads.ts',
     find: 'if (!confirmed) return;',
@@ -133,7 +134,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'read-confirmed-by-the-past',
-    foundAt: 78,
+    foundAt: 60,
     rule: 'only an answer to a heartbeat sent after the read confirms it',
     file: 'raft/reads.ts',
     find: '?? 0) >= round,',
@@ -198,7 +199,6 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'hands-over-for-ever',
-    foundAt: 436,
     rule: 'a successor that does not take over is given up',
     file: 'raft/handover.ts',
     find: 'leading.handover.ticksLeft -= 1;',
@@ -206,7 +206,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'heals-too-early',
-    foundAt: 258,
+    foundAt: 390,
     rule: 'a damaged log is whole once an entry of the present term is committed and here',
     file: 'raft/damage.ts',
     find: '  if (server.log.termAt(known) !== server.term) return;\n',
@@ -214,7 +214,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'snapshots-mixed',
-    foundAt: 205,
+    foundAt: 94,
     rule: 'chunks of two senders are never put together',
     file: 'raft/snapshot-receiving.ts',
     find: 'if (receiving !== null && receiving.from === from && receiving.term === term) {',
@@ -222,7 +222,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-votes',
-    foundAt: 57,
+    foundAt: 110,
     rule: 'whoever forgot what it acknowledged does not vote',
     file: 'raft/election.ts',
     find: 'return isDamaged(server) || leaderIsFresh',
@@ -244,6 +244,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'stalled-disk-leads-on',
+    foundAt: 80,
     rule: 'a leader whose own disk hangs hands over, if the others can do without it',
     file: 'raft/stalled-disk.ts',
     find: 'if (tooLong < 0 ||',

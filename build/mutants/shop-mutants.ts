@@ -11,7 +11,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'below-the-window-applied',
-    foundAt: 24,
+    foundAt: 4,
     rule: 'what lies below the answers that are kept is not applied (dissertation §6.3)',
     file: 'replica/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
@@ -26,7 +26,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'keys-not-in-snapshots',
-    foundAt: 2,
     rule: 'a snapshot holds what makes retries safe',
     file: 'replica/keys.ts',
     find: '    return recordsOf(this.#kept.freeze());',
@@ -34,6 +33,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'fsync-error-as-success',
+    foundAt: 3,
     rule: 'a sync that failed is never taken for one that went well',
     file: 'replica/disk-queue.ts',
     find: '        await this.#storage.append(append);\n',
@@ -48,7 +48,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'merged-writes-lose-entries',
-    foundAt: 7,
+    foundAt: 30,
     rule: 'one write in place of two has the effect of both',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
@@ -63,6 +63,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'refused-though-sent',
+    foundAt: 3,
     rule: 'not applied is said only of what no leader can have taken',
     file: 'replica/submissions.ts',
     find: 'if (pending.open.size === 0 && waited >= TAKE_MS) {',
@@ -70,7 +71,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'any-refusal-counts',
-    foundAt: 12,
+    foundAt: 37,
     rule: 'a refusal of one sending says nothing of the others',
     file: 'replica/submissions.ts',
     find: '    if (pending === undefined || !pending.open.delete(attempt)) return;\n',
@@ -85,7 +86,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lagging-learner-promoted',
-    foundAt: 40,
+    foundAt: 43,
     rule: 'whoever lags does not vote (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
     find: `  if (now - since < stableFor(flaps, rules)) return false;
@@ -104,7 +105,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-for-ever',
-    foundAt: 31,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
     find: '  if (!goes && !isVoteMissing(knowledge, rules)) return null;\n',
