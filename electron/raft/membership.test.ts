@@ -200,8 +200,10 @@ describe('learners', () => {
     cluster.electThis('n1');
     cluster.settle();
     // Their turns are used up.
-    cluster.write('n1', 3);
-    cluster.settle();
+    for (const count of [1, 2]) {
+      cluster.write('n1', count);
+      cluster.settle();
+    }
     const commandsOf = (id: NodeId) => cluster.node(id).machine.commands.length;
     expect(commandsOf('n4')).toBeLessThan(3);
     cluster.write('n1', 1, ['n4']);

@@ -12,7 +12,7 @@ import {
   type PeerProgress,
 } from './progress.ts';
 import { confirmReads, startReads } from './reads.ts';
-import { configuration, drop, type Leading, send, type Server } from './server.ts';
+import { configuration, drop, hasCommittedInTerm, type Leading, send, type Server } from './server.ts';
 import { startTransfer } from './snapshot-sending.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
@@ -48,7 +48,7 @@ export function replicateTo(
     case 'snapshot':
       return;
     case 'probe':
-      if (peer.probing) return;
+      if (peer.probing || mustWaitForVoters(server, to)) return;
       // Even with nothing to carry: the answer says where the logs part.
       if (sendAppend(server, to, peer, 'entries', already) === null) return;
       peer.probing = true;
@@ -69,6 +69,15 @@ export function replicateTo(
       if (peer.next !== next || peer.toldCommit !== toldCommit) peer.turns += 1;
     }
   }
+}
+
+/**
+ * A learner gets a term's first entry only once a majority of the voters has it. Were this leader lost before, the learner alone could
+ * have the newest log. It never campaigns, and would refuse its vote to a voter that needs it by a configuration that was never committed.
+ */
+function mustWaitForVoters(server: Server, to: NodeId): boolean {
+  const known = configuration(server);
+  return !hasCommittedInTerm(server) && isMember(known, to) && !isVoter(known, to);
 }
 
 /** Whether it has what is committed, and was not told so. */
