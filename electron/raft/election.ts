@@ -10,6 +10,9 @@ import type { MessageOf, NodeId } from './types.ts';
 /** For so many times between heartbeats a learner waits for its leader: one may be lost, and the next one late. */
 const PATIENCE = 2.5;
 
+/** So many elections in a row get the plain timeout, for votes split by chance; then it doubles, up to so many times. */
+const [PLAIN_ELECTIONS, MAX_DOUBLINGS] = [2, 3];
+
 type Candidacy = MessageOf<'vote' | 'preVote'>;
 
 /** A unit of time without office: a leader that is silent for too long is given up. */
@@ -97,7 +100,7 @@ function startPreVote(server: Server): void {
 /** Raft §5.2. The own vote counts, and the others are asked, once it is durable. */
 function startElection(server: Server, transfer: boolean): void {
   enterTerm(server, server.term + 1);
-  resetTimer(server);
+  awaitOutcome(server);
   server.vote = server.id;
   server.durability.hardStateChanged();
   server.role = 'candidate';
@@ -106,6 +109,16 @@ function startElection(server: Server, transfer: boolean): void {
   const { lastIndex, lastTerm } = server.log;
   for (const to of otherVoters(server))
     sendOnceDurable(server, to, { type: 'vote', term: server.term, lastIndex, lastTerm, transfer });
+}
+
+/**
+ * Who has voted waits for the outcome, and the longer the more terms have left nothing in its log. Raft §5.6 wants a timeout far above
+ * the time for an answer; where a voter's disk takes longer, its vote would always come a term too late. (PBFT §4.5.2 doubles likewise.)
+ */
+function awaitOutcome(server: Server): void {
+  resetTimer(server);
+  const doublings = server.term - server.log.lastTerm - PLAIN_ELECTIONS;
+  if (doublings > 0) server.timeout *= 2 ** Math.min(doublings, MAX_DOUBLINGS);
 }
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
@@ -151,7 +164,7 @@ export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>)
     server.vote = from;
     server.durability.hardStateChanged();
   }
-  resetTimer(server);
+  awaitOutcome(server);
   sendOnceDurable(server, from, { type: 'voteReply', term: server.term, granted });
 }
 

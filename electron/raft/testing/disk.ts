@@ -30,6 +30,10 @@ export class SimDisk {
   get hardState() {
     return this.#image.hardState;
   }
+  /** How many writes wait for a sync. */
+  get unsynced(): number {
+    return this.#buffer.length;
+  }
   /** Whether a sync would finish something. */
   get busy(): boolean {
     return !this.hangs && this.#buffer.length + this.#tasks.length > 0;

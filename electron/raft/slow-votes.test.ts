@@ -1,0 +1,57 @@
+/** Elections among voters whose disks take longer for a vote than an election timeout lasts. */
+import { expect, it } from 'vitest';
+import { Cluster } from './testing/cluster.ts';
+import type { SimNode } from './testing/node.ts';
+
+const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
+const MAX_TIMEOUTS = 100;
+
+/** @returns a tick of a disk whose syncs take so many; what is written during one waits for the next */
+function slowDisk(node: SimNode, ticks: number): () => void {
+  let sync = { writes: 0, ticks };
+  return () => {
+    if (sync.writes === 0) sync = { writes: node.disk.unsynced, ticks };
+    if (sync.ticks-- > 0) return;
+    node.sync(sync.writes);
+    sync.writes = 0;
+  };
+}
+
+/**
+ * A cluster that has lost its leader, once it has the next or has tried for long.
+ * @param disks of those that are left: how many election timeouts each takes for a sync
+ */
+function afterElection(disks: readonly number[], seed: number): Cluster {
+  const cluster = new Cluster({ size: disks.length + 1, seed });
+  const { electionTicks } = cluster;
+  cluster.electThis('n1');
+  cluster.crash('n1');
+  const left = cluster.live.map((node, n) => ({
+    node,
+    tickDisk: slowDisk(node, (disks[n] ?? 0) * electionTicks),
+  }));
+  for (let tick = 0; tick < MAX_TIMEOUTS * electionTicks && cluster.leader === null; tick++) {
+    for (const { node, tickDisk } of left) {
+      cluster.tick(node.id);
+      tickDisk();
+      cluster.settle({ disk: () => true });
+    }
+  }
+  return cluster;
+}
+
+it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[3, 3]], [[6, 6]], [[0, 0, 3, 3]]])(
+  'somebody is elected where the disks take %j election timeouts',
+  (disks) => {
+    expect(SEEDS.filter((seed) => afterElection(disks, seed).leader === null)).toEqual([]);
+  },
+);
+
+it('a leader that took long to elect is missed as soon as any other', () => {
+  const cluster = afterElection([0, 6], 1);
+  const leader = cluster.elect();
+  expect(leader.view.term).toBeGreaterThan(4);
+  const others = cluster.live.filter((node) => node !== leader);
+  for (const { id } of others) cluster.run(2 * cluster.electionTicks, [id]);
+  expect(others.map(({ view }) => view.leader)).toEqual([null]);
+});
