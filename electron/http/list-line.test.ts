@@ -8,7 +8,7 @@ import { call, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { ownTurn } from '../viewer/turns.ts';
 import { Unavailable } from '../workstation-interface.ts';
-import { createListLine, MAX_LISTS, SHORT_LINE } from './list-line.ts';
+import { createListLine, MAX_LISTS } from './list-line.ts';
 import { IN_A_ROW } from './patience.ts';
 import { soon } from './v2/testing/soon.ts';
 
@@ -39,9 +39,10 @@ async function slowLists(unreadMs?: number) {
     return { request, giveUp: () => (request.destroy(), once(response, 'close')) };
   };
   const first = await caller('first');
-  for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
+  const inside = [first];
+  for (let n = 1; n < MAX_LISTS; n++) inside.push(await caller(`${n}`));
   await soon(() => begun.size).toBe(MAX_LISTS);
-  return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
+  return { workstation, begun, caller, first, inside, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
 it('only so many lists are made at a time, the others in the order of their calls', async () => {
@@ -66,10 +67,15 @@ describe('once many in a row have given up', () => {
   const turns = async () => {
     for (let turn = 0; turn < 2 * MAX_LISTS; turn++) await ownTurn();
   };
+  const useOwnTime = () => {
+    vi.useFakeTimers({
+      toFake: ['performance', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
+    });
+    onTestFinished(() => void vi.useRealTimers());
+  };
   /** All places come free for `old`, which has waited as long as those, and so many new callers. */
   async function freedFor(callers: number) {
-    vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
-    onTestFinished(() => void vi.useRealTimers());
+    useOwnTime();
     const { begun, caller, later } = await slowLists();
     const impatient = [];
     for (let n = 0; n < IN_A_ROW; n++) impatient.push(await caller('impatient'));
@@ -82,16 +88,41 @@ describe('once many in a row have given up', () => {
     return later;
   }
 
+  const pass = async (ms: number) => {
+    vi.advanceTimersByTime(ms);
+    await turns();
+  };
+  /** Time passes while long work waits for its turn. */
+  const passBusy = (ms: number) => Promise.all([ownTurn(), pass(ms)]);
+
   it('who is about to comes last', async () => {
-    expect((await freedFor(3))()).toEqual(['new-1', 'new-2', 'new-3', 'old']);
+    const later = await freedFor(3);
+    await pass(100);
+    expect(later()).toEqual(['new-1', 'new-2', 'new-3', 'old']);
   });
 
-  it('a long line begins two at a time, and two more where those take long', async () => {
-    const later = await freedFor(2 * SHORT_LINE);
+  it.each([6, 64])('of %i two are begun at a time, and two more where those take long', async (callers) => {
+    const later = await freedFor(callers);
+    await passBusy(400);
     expect(later()).toEqual(['new-1', 'new-2']);
-    vi.advanceTimersByTime(500);
-    await turns();
+    await passBusy(100);
     expect(later()).toHaveLength(4);
+  });
+
+  it('no place stays empty while there is time to spare, as where lists are slow to send', async () => {
+    const later = await freedFor(64);
+    await pass(100);
+    expect(later()).toHaveLength(MAX_LISTS);
+  });
+
+  it('that counts also where all of them had a place', async () => {
+    useOwnTime();
+    const { begun, caller, inside, later } = await slowLists();
+    for (const { giveUp } of inside) await giveUp();
+    for (const made of begun.values()) made('[]');
+    for (const name of ['a', 'b', 'c']) await caller(name);
+    await turns();
+    expect(later()).toEqual(['a', 'b']);
   });
 });
 

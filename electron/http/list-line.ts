@@ -4,7 +4,7 @@
  * connections at most, since whoever closes theirs leaves it.
  */
 import type { ServerResponse } from 'node:http';
-import { ownTurn } from '../viewer/turns.ts';
+import { isTurnWanted, ownTurn } from '../viewer/turns.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { breakOffUnread, whenOver, whenUnread } from './long-answers.ts';
 import { Patience } from './patience.ts';
@@ -15,8 +15,8 @@ export const MAX_LISTS = 16;
 const STUCK_MS = 2_000;
 /** Where patience has run out so many are under way, to be done the sooner; each counts for that only so long. */
 const [MAX_FRESH, FRESH_MS] = [2, 500];
-/** Not in a line of up to so many: lists that are slow to send would leave places empty, and make it long. */
-export const SHORT_LINE = 2 * MAX_LISTS;
+/** And only while there is work to do, which is looked at so often: lists that are slow to send would leave places empty for nothing. */
+const LOOK_MS = 10;
 
 type Caller = Readonly<{ response: ServerResponse; since: number; enter: () => void }>;
 
@@ -39,18 +39,20 @@ export function createListLine(
   const admit = () => {
     if (waiting.size > 0 && stuck.size === MAX_LISTS) for (const response of stuck) response.destroy();
     const now = performance.now();
-    const isPaced = () => patience.hasRunOut(now) && waiting.size > SHORT_LINE;
-    while (inside < MAX_LISTS && (fresh.size < MAX_FRESH || !isPaced())) {
+    while (inside < MAX_LISTS && (fresh.size < MAX_FRESH || !patience.hasRunOut(now))) {
       const caller = patience.next(waiting, now);
       if (caller === undefined) return;
       waiting.delete(caller);
       inside += 1;
-      fresh.set(caller.response, setTimeout(giveWay, FRESH_MS, caller.response));
+      fresh.set(caller.response, setInterval(look, LOOK_MS, caller.response, now));
       caller.enter();
     }
   };
+  const look = (response: ServerResponse, begun: number) => {
+    if (!isTurnWanted() || performance.now() - begun >= FRESH_MS) giveWay(response);
+  };
   const giveWay = (response: ServerResponse) => {
-    clearTimeout(fresh.get(response));
+    clearInterval(fresh.get(response));
     fresh.delete(response);
     admit();
   };
@@ -74,7 +76,7 @@ export function createListLine(
       const caller = { response, since: performance.now(), enter };
       void over.then(() => {
         if (response.writableEnded) patience.served();
-        else if (waiting.size > 0 && !stuck.has(response)) patience.gaveUp(caller.since, performance.now());
+        else if (!stuck.has(response)) patience.gaveUp(caller.since, performance.now());
         if (waiting.delete(caller)) reject(gone());
       });
       waiting.add(caller);

@@ -17,9 +17,12 @@ export function ownTurn(): Promise<void> {
   });
 }
 
+/** Whether any long work waits for a turn. */
+export const isTurnWanted = (): boolean => waiting.length > 0;
+
 /** Long work that is waiting skips this turn, so that the next comes sooner. */
 export function leaveTurnFree(): void {
-  isToBeFree = waiting.length > 0;
+  isToBeFree = isTurnWanted();
 }
 
 function next(): void {
