@@ -85,7 +85,7 @@ describe('once many in a row have given up', () => {
     for (let n = 1; n <= callers; n++) await caller(`new-${n}`);
     for (const made of [...begun.values()]) made('[]');
     await turns();
-    return later;
+    return { begun, later };
   }
 
   const pass = async (ms: number) => {
@@ -96,13 +96,13 @@ describe('once many in a row have given up', () => {
   const passBusy = (ms: number) => Promise.all([ownTurn(), pass(ms)]);
 
   it('who is about to comes last', async () => {
-    const later = await freedFor(3);
+    const { later } = await freedFor(3);
     await pass(100);
     expect(later()).toEqual(['new-1', 'new-2', 'new-3', 'old']);
   });
 
   it.each([6, 64])('of %i two are begun at a time, and two more where those take long', async (callers) => {
-    const later = await freedFor(callers);
+    const { later } = await freedFor(callers);
     await passBusy(400);
     expect(later()).toEqual(['new-1', 'new-2']);
     await passBusy(100);
@@ -110,9 +110,24 @@ describe('once many in a row have given up', () => {
   });
 
   it('no place stays empty while there is time to spare, as where lists are slow to send', async () => {
-    const later = await freedFor(64);
+    const { later } = await freedFor(64);
     await pass(100);
     expect(later()).toHaveLength(MAX_LISTS);
+  });
+
+  it('a list that waits for its reader holds up no other, whatever else there is to do', async () => {
+    const { begun, later } = await freedFor(6);
+    begun.get('new-1')?.(LARGE);
+    await turns();
+    await passBusy(100);
+    expect(later()).toHaveLength(3);
+  });
+
+  it('no timer is left once all are served', async () => {
+    const { begun } = await freedFor(1);
+    for (const made of begun.values()) made('[]');
+    await turns();
+    expect(vi.getTimerCount()).toBe(0);
   });
 
   it('that counts also where all of them had a place', async () => {

@@ -49,7 +49,8 @@ export function createListLine(
     }
   };
   const look = (response: ServerResponse, begun: number) => {
-    if (!isTurnWanted() || performance.now() - begun >= FRESH_MS) giveWay(response);
+    const isAtWork = isTurnWanted() && response.writableLength === 0;
+    if (!isAtWork || performance.now() - begun >= FRESH_MS) giveWay(response);
   };
   const giveWay = (response: ServerResponse) => {
     clearInterval(fresh.get(response));
