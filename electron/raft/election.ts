@@ -20,7 +20,7 @@ export function tickElection(server: Server): void {
   server.sinceLeader += 1;
   // A candidate that waits for its disk has asked nobody yet: its time begins when it has.
   server.elapsed = server.role === 'candidate' && waitsForDisk(server) ? 0 : server.elapsed + 1;
-  if (!isTimeUp(server)) return;
+  if (!isTimeUp(server)) return askAgain(server);
   server.listening = false;
   if (mayCampaign(server) && !waitsForDisk(server)) return startPreVote(server);
   resetTimer(server);
@@ -106,8 +106,12 @@ function startElection(server: Server, transfer: boolean): void {
   server.role = 'candidate';
   server.votes.clear();
   sendOnceDurable(server, server.id, { type: 'voteReply', term: server.term, granted: true });
+  requestVotes(server, transfer);
+}
+
+function requestVotes(server: Server, transfer: boolean): void {
   const { lastIndex, lastTerm } = server.log;
-  for (const to of otherVoters(server))
+  for (const to of otherVoters(server).filter((id) => !server.votes.has(id)))
     sendOnceDurable(server, to, { type: 'vote', term: server.term, lastIndex, lastTerm, transfer });
 }
 
@@ -119,6 +123,13 @@ function awaitOutcome(server: Server): void {
   resetTimer(server);
   const doublings = server.term - server.log.lastTerm - PLAIN_ELECTIONS;
   if (doublings > 0) server.timeout *= 2 ** Math.min(doublings, MAX_DOUBLINGS);
+}
+
+/** A candidacy that lasts longer than a plain one asks anew (Raft §5.1): who has come back meanwhile has not heard of it. */
+function askAgain(server: Server): void {
+  const { role, elapsed, timeout, options } = server;
+  if (role !== 'candidate' || timeout < 2 * options.electionTicks) return;
+  if (elapsed > 0 && elapsed % options.electionTicks === 0) requestVotes(server, false);
 }
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {

@@ -74,6 +74,7 @@ export function replicateTo(
 /**
  * A learner gets a term's first entry only once a majority of the voters has it. Were this leader lost before, the learner alone could
  * have the newest log. It never campaigns, and would refuse its vote to a voter that needs it by a configuration that was never committed.
+ * Who is being removed does not wait: with that commit it is forgotten.
  */
 function mustWaitForVoters(server: Server, to: NodeId): boolean {
   const known = configuration(server);

@@ -7,7 +7,7 @@ import { messageOf } from '../../shared/contract/message-of.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
-const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? 160);
+const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? 1_000);
 const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
 const GROUPS = Math.min(SEEDS, 8);
 

@@ -1,6 +1,7 @@
 /** Elections among voters whose disks take longer for a vote than an election timeout lasts. */
 import { expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
+import { Lone } from './testing/lone.ts';
 import type { SimNode } from './testing/node.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
@@ -54,4 +55,25 @@ it('a leader that took long to elect is missed as soon as any other', () => {
   const others = cluster.live.filter((node) => node !== leader);
   for (const { id } of others) cluster.run(2 * cluster.electionTicks, [id]);
   expect(others.map(({ view }) => view.leader)).toEqual([null]);
+});
+
+/** Who is asked for a vote by a candidate that nobody answers, and for how many election timeouts, after so many terms without an entry. */
+function unanswered(failed: number) {
+  const lone = new Lone({ terms: [50], term: 50 + failed, electionTicks: 10, random: () => 0 });
+  lone.ticks(10);
+  lone.receive('b', { type: 'preVoteReply', term: lone.view.term + 1, granted: true });
+  lone.sync();
+  let ticks = 0;
+  for (; lone.view.role === 'candidate'; ticks++) lone.ticks(1);
+  const asked = lone.sent().flatMap(({ to, message }) => (message.type === 'vote' ? [to] : []));
+  return { timeouts: ticks / 10, asked };
+}
+
+it('a candidacy lasts longer from the third in a row, up to eight times', () => {
+  expect([0, 1, 2, 3, 4, 5].map((failed) => unanswered(failed).timeouts)).toEqual([1, 1, 2, 4, 8, 8]);
+});
+
+it('a long candidacy asks anew with each election timeout, for somebody may have come back', () => {
+  expect(unanswered(0).asked).toEqual(['b', 'c']);
+  expect(unanswered(2).asked).toEqual(['b', 'c', 'b', 'c']);
 });
