@@ -75,7 +75,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'old-term-by-counting',
-    foundAt: 203,
+    foundAt: 46,
     rule: 'entries of earlier terms are not committed by counting (§5.4.2, fig. 8)',
     file: 'raft/commit.ts',
     find: 'if (index <= server.commit || server.log.termAt(index) !== server.term) return false;',
@@ -222,7 +222,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-votes',
-    foundAt: 110,
+    foundAt: 63,
     rule: 'whoever forgot what it acknowledged does not vote',
     file: 'raft/election.ts',
     find: 'return isDamaged(server) || leaderIsFresh',
@@ -244,7 +244,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'stalled-disk-leads-on',
-    foundAt: 80,
+    foundAt: 23,
     rule: 'a leader whose own disk hangs hands over, if the others can do without it',
     file: 'raft/stalled-disk.ts',
     find: 'if (tooLong < 0 ||',

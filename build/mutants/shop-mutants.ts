@@ -11,7 +11,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'below-the-window-applied',
-    foundAt: 4,
     rule: 'what lies below the answers that are kept is not applied (dissertation §6.3)',
     file: 'replica/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
@@ -33,7 +32,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'fsync-error-as-success',
-    foundAt: 3,
     rule: 'a sync that failed is never taken for one that went well',
     file: 'replica/disk-queue.ts',
     find: '        await this.#storage.append(append);\n',
@@ -48,7 +46,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'merged-writes-lose-entries',
-    foundAt: 30,
+    foundAt: 6,
     rule: 'one write in place of two has the effect of both',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
@@ -63,7 +61,6 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'refused-though-sent',
-    foundAt: 3,
     rule: 'not applied is said only of what no leader can have taken',
     file: 'replica/submissions.ts',
     find: 'if (pending.open.size === 0 && waited >= TAKE_MS) {',
@@ -86,7 +83,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lagging-learner-promoted',
-    foundAt: 43,
+    foundAt: 92,
     rule: 'whoever lags does not vote (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
     find: `  if (now - since < stableFor(flaps, rules)) return false;
@@ -105,6 +102,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-for-ever',
+    foundAt: 6,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
     find: '  if (!goes && !isVoteMissing(knowledge, rules)) return null;\n',
