@@ -105,6 +105,7 @@ function startElection(server: Server, transfer: boolean): void {
   server.durability.hardStateChanged();
   server.role = 'candidate';
   server.votes.clear();
+  server.refusals.clear();
   sendOnceDurable(server, server.id, { type: 'voteReply', term: server.term, granted: true });
   requestVotes(server, transfer);
 }
@@ -125,10 +126,19 @@ function awaitOutcome(server: Server): void {
   if (doublings > 0) server.timeout *= 2 ** Math.min(doublings, MAX_DOUBLINGS);
 }
 
+const waitsLong = ({ timeout, options }: Server): boolean => timeout >= 2 * options.electionTicks;
+
+/** An election that is lost has no slow vote to wait for. */
+function onRefusal(server: Server, from: NodeId): void {
+  server.refusals.add(from);
+  const canWin = isQuorum(configuration(server), (id) => !server.refusals.has(id));
+  if (!canWin && waitsLong(server)) resetTimer(server);
+}
+
 /** A candidacy that lasts longer than a plain one asks anew (Raft §5.1): who has come back meanwhile has not heard of it. */
 function askAgain(server: Server): void {
-  const { role, elapsed, timeout, options } = server;
-  if (role !== 'candidate' || timeout < 2 * options.electionTicks) return;
+  const { role, elapsed, options } = server;
+  if (role !== 'candidate' || !waitsLong(server)) return;
   if (elapsed > 0 && elapsed % options.electionTicks === 0) requestVotes(server, false);
 }
 
@@ -181,7 +191,8 @@ export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>)
 
 export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'voteReply'>): void {
   if (reply.term > server.term) return becomeFollower(server, reply.term, null);
-  if (server.role !== 'candidate' || reply.term !== server.term || !reply.granted) return;
+  if (server.role !== 'candidate' || reply.term !== server.term) return;
+  if (!reply.granted) return onRefusal(server, from);
   server.votes.add(from);
   if (votesSuffice(server)) becomeLeader(server);
 }

@@ -63,6 +63,8 @@ export type Server = {
   applied: Index;
   /** Who granted the vote, or pre-vote, asked for now. */
   readonly votes: Set<NodeId>;
+  /** Who refused the vote asked for last. */
+  readonly refusals: Set<NodeId>;
   /** Ticks since the last campaign, granted vote or word from the leader, and when to campaign. */
   elapsed: number;
   timeout: number;
@@ -110,6 +112,7 @@ export function createServer(options: CoreOptions): Server {
     commit: knownCommit(options, log, configurations.newest.configuration),
     applied: log.baseIndex,
     votes: new Set(),
+    refusals: new Set(),
     elapsed: 0,
     timeout: electionTimeout(options),
     sinceLeader: 0,

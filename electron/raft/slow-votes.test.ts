@@ -57,12 +57,13 @@ it('a leader that took long to elect is missed as soon as any other', () => {
   expect(others.map(({ view }) => view.leader)).toEqual([null]);
 });
 
-/** Who is asked for a vote by a candidate that nobody answers, and for how many election timeouts, after so many terms without an entry. */
-function unanswered(failed: number) {
+/** Who is asked for a vote by a candidate that gets none, and for how many election timeouts, after so many terms without an entry. */
+function inVain(failed: number, refusedBy: readonly string[] = []) {
   const lone = new Lone({ terms: [50], term: 50 + failed, electionTicks: 10, random: () => 0 });
   lone.ticks(10);
   lone.receive('b', { type: 'preVoteReply', term: lone.view.term + 1, granted: true });
   lone.sync();
+  for (const id of refusedBy) lone.receive(id, { type: 'voteReply', term: lone.view.term, granted: false });
   let ticks = 0;
   for (; lone.view.role === 'candidate'; ticks++) lone.ticks(1);
   const asked = lone.sent().flatMap(({ to, message }) => (message.type === 'vote' ? [to] : []));
@@ -70,10 +71,15 @@ function unanswered(failed: number) {
 }
 
 it('a candidacy lasts longer from the third in a row, up to eight times', () => {
-  expect([0, 1, 2, 3, 4, 5].map((failed) => unanswered(failed).timeouts)).toEqual([1, 1, 2, 4, 8, 8]);
+  expect([0, 1, 2, 3, 4, 5].map((failed) => inVain(failed).timeouts)).toEqual([1, 1, 2, 4, 8, 8]);
 });
 
 it('a long candidacy asks anew with each election timeout, for somebody may have come back', () => {
-  expect(unanswered(0).asked).toEqual(['b', 'c']);
-  expect(unanswered(2).asked).toEqual(['b', 'c', 'b', 'c']);
+  expect(inVain(0).asked).toEqual(['b', 'c']);
+  expect(inVain(2).asked).toEqual(['b', 'c', 'b', 'c']);
+});
+
+it('a candidacy is long only while it can be won', () => {
+  expect(inVain(5, ['b', 'b']).timeouts).toBe(8);
+  expect(inVain(5, ['b', 'c']).timeouts).toBe(1);
 });
