@@ -169,6 +169,8 @@ class Run {
     this.#network.mend();
     for (const workstation of this.#shop) {
       workstation.disk.mend();
+      // Safety needs no clocks, but liveness does (Raft §5.6): no timeout bears one that goes four times as fast as its leader's.
+      workstation.goesAt(Math.min(Math.max(workstation.rate, 0.9), 1.1));
       workstation.wake();
       workstation.start();
     }
