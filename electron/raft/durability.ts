@@ -21,6 +21,8 @@ export class Durability {
   #lastWrite = 0;
   /** Ticks since the start. */
   #now = 0;
+  /** The tick in which a write last ended. */
+  #persistedAt = 0;
   #pending: Write[] = [];
   /** The first index that differs from the last write; null: only term or vote, or nothing. */
   #changedFrom: Index | null = null;
@@ -37,8 +39,13 @@ export class Durability {
   }
 
   /** For how many ticks the oldest write under way has been waited for; 0 if there is none. */
-  get stalledTicks(): number {
+  get waitedTicks(): number {
     return this.#now - (this.#pending[0]?.since ?? this.#now);
+  }
+
+  /** Those of them in which the disk finished nothing: one that is only slow was busy with the write before. */
+  get stalledTicks(): number {
+    return Math.min(this.waitedTicks, this.#now - this.#persistedAt);
   }
 
   /** A unit of time has passed. */
@@ -115,6 +122,7 @@ export class Durability {
     invariant(write <= this.#lastWrite, `write ${write} was never asked for`);
     const done = this.#pending.filter((pending) => pending.write <= write);
     this.#pending = this.#pending.slice(done.length);
+    if (done.length > 0) this.#persistedAt = this.#now;
     for (const { lastIndexAfter } of done) this.#stable = Math.max(this.#stable, lastIndexAfter);
     const free: Outgoing[] = [];
     for (const { held } of done) for (const { to, message } of held) keep(free, to, message);

@@ -32,7 +32,7 @@ export function tickElection(server: Server): void {
  * give way, and end their candidacies with terms that it raises in memory.
  */
 const waitsForDisk = ({ durability, options }: Server): boolean =>
-  durability.stalledTicks >= options.electionTicks;
+  durability.waitedTicks >= options.electionTicks;
 
 /** Who votes alone waits for nobody, so that a shop of one can be written to at once, and then for its own vote to be on disk. */
 function isTimeUp(server: Server): boolean {

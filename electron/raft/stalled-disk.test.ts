@@ -83,6 +83,25 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
   });
 });
 
+it('a leader does not blame a write for the time of the one before it', () => {
+  const lone = new Lone({ stalledDiskTicks }).lead();
+  const pass = (ticks: number) => {
+    for (let tick = 0; tick < ticks; tick++) {
+      const { term, lastIndex } = lone.view;
+      for (const from of ['b', 'c']) lone.receive(from, { type: 'appendReply', term, match: lastIndex });
+      lone.ticks(1);
+    }
+  };
+  const first = lone.lastWrite;
+  lone.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
+  pass(stalledDiskTicks - 1);
+  lone.sync(first);
+  pass(stalledDiskTicks - 1);
+  expect(lone.view).toMatchObject({ role: 'leader', transferringTo: null });
+  pass(1);
+  expect(lone.view.transferringTo).toBe('b');
+});
+
 describe('without a leader, one whose own disk hangs', () => {
   const asked = (lone: Lone) => lone.sent().map(({ message }) => message.type);
 

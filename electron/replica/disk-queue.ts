@@ -60,9 +60,6 @@ export class DiskQueue {
   /**
    * For how long the write under way has been waited for, as told by `pass`, or the one that it followed without a pause: a disk
    * that takes too long for each is not well for a moment in between. 0 where none is under way.
-   *
-   * Not the core's `stalledTicks`, which also count the wait for the write before: a leader may as well hand over then, but to
-   * take no changes would be too much for a disk that is only slow.
    */
   get stalledMs(): number {
     return Math.max(this.#waited.now, this.#waited.before);

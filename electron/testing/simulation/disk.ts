@@ -11,7 +11,7 @@ import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/type
 import type { Timeline } from './timeline.ts';
 
 type Snapshot = Readonly<{ meta: SnapshotMeta; records: readonly string[] }>;
-type Job = { readonly takes: () => void; readonly done: (cause?: Error) => void };
+type Job = Readonly<{ takes: () => void; done: (cause?: Error) => void; syncs: boolean }>;
 
 const CHUNK_BYTES = 2_000;
 const NOTHING: HardState = { term: 0, vote: null, commit: 0 };
@@ -28,6 +28,8 @@ export class SimDisk {
   fails = false;
   /** ms that a write takes at most. */
   latency = 3;
+  /** ms on top of that for each write that is synced: all but the pieces of a snapshot before its last. */
+  syncMs = 0;
   readonly #timeline: Timeline;
   readonly #random: Random;
   #opened: SimStorage | null = null;
@@ -143,10 +145,7 @@ export class SimStorage implements Storage {
   createSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter> {
     const records: string[] = [];
     return Promise.resolve({
-      write: (slice) =>
-        this.#write('snapshots', () => {
-          records.push(...slice);
-        }),
+      write: (slice) => this.#write('snapshots', () => void records.push(...slice), { syncs: false }),
       commit: () => this.#write('snapshots', () => this.#settle({ meta, records })),
       abort: () => Promise.resolve(),
     });
@@ -172,9 +171,10 @@ export class SimStorage implements Storage {
 
   async storeSnapshotChunk(meta: SnapshotMeta, offset: number, data: Uint8Array, done: boolean) {
     let result: 'stored' | 'installed' | 'rejected' = 'rejected';
-    await this.#write('snapshots', () => {
+    const takes = () => {
       result = this.#store(meta, offset, data, done);
-    });
+    };
+    await this.#write('snapshots', takes, { syncs: done });
     return result as 'stored' | 'installed' | 'rejected';
   }
 
@@ -216,16 +216,17 @@ export class SimStorage implements Storage {
   }
 
   /** Never settles after a crash: whoever waits is gone. */
-  #write(lane: 'log' | 'snapshots', takes: () => void): Promise<void> {
+  #write(lane: 'log' | 'snapshots', takes: () => void, { syncs } = { syncs: true }): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (cause?: Error) => (cause === undefined ? resolve() : reject(cause));
-      this.#lanes[lane].push({ takes, done });
+      this.#lanes[lane].push({ takes, done, syncs });
       if (this.#lanes[lane].length === 1) this.#finishLater(lane);
     });
   }
 
   #finishLater(lane: 'log' | 'snapshots'): void {
-    this.#timeline.after(this.#random.between(0, this.#disk.latency), () => this.#finish(lane));
+    const syncMs = this.#lanes[lane][0]?.syncs === true ? this.#disk.syncMs : 0;
+    this.#timeline.after(syncMs + this.#random.between(0, this.#disk.latency), () => this.#finish(lane));
   }
 
   #finish(lane: 'log' | 'snapshots'): void {

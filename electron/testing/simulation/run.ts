@@ -2,23 +2,20 @@
  * A run of one seed of the whole shop: real replicas, sessions, records and policy, under faults drawn at random, then
  * healed. First safety, then liveness. Everything follows from the seed, so a run that failed can be had again.
  */
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import { performance } from 'node:perf_hooks';
 import { defaultRules, type PolicyRules } from '../../membership/policy/types.ts';
 import { Random } from '../../raft/testing/random.ts';
 import type { RunOptions } from '../../raft/testing/run-options.ts';
 import { must } from '../../raft/testing/violation.ts';
-import type { Configuration, Entry, NodeId } from '../../raft/types.ts';
-import type { Founding } from '../../replica/envelope.ts';
 import type { Timing } from '../../replica/replica.ts';
 import { check } from '../linearizability/check.ts';
 import { REGISTERS as MODEL } from '../linearizability/model.ts';
 import { befall, drawWeights, type Fault, type World } from './faults.ts';
+import { found } from './founding.ts';
 import { SimNetwork } from './network.ts';
 import { type Counts, People } from './people.ts';
 import { Timeline } from './timeline.ts';
 import { Watch } from './watch.ts';
-import { SimWorkstation } from './workstation.ts';
+import type { SimWorkstation } from './workstation.ts';
 
 export type ShopRunResult = Readonly<{
   /** Virtual ms. */
@@ -48,15 +45,8 @@ const CLIENTS = 2;
 
 /** @throws Violation (or what a replica failed with) at the first thing that is wrong */
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
-  const now = performance.now.bind(performance);
   const run = new Run(seed, options);
-  // How long a slice of work takes must not depend on the machine.
-  performance.now = () => run.timeline.now;
-  try {
-    return await run.run();
-  } finally {
-    performance.now = now;
-  }
+  return run.timeline.asTheClock(() => run.run());
 }
 
 class Run {
@@ -96,13 +86,10 @@ class Run {
       timing,
       violated,
     };
-    this.#shop = ids.map((id) => new SimWorkstation(id, configuration, around));
-    this.#people = new People(this.timeline, random, this.#shop);
     // Half of the shops come from before the newest rules, and are raised to them in the middle of it all.
-    const first = firstEntry(ids, configuration, seed % 2 === 0);
+    this.#shop = found(configuration, around, seed % 2 === 0);
+    this.#people = new People(this.timeline, random, this.#shop);
     for (const { disk } of this.#shop) {
-      const hardState = { term: 1, vote: null, commit: 1 };
-      disk.writes = [{ number: 1, previous: 0, reset: false, hardState, firstIndex: 1, entries: [first] }];
       disk.latency = random.pick([1, 3, 30, 100]);
     }
   }
@@ -228,20 +215,6 @@ class Run {
       messages: this.#network.delivered,
     };
   }
-}
-
-function firstEntry(ids: readonly NodeId[], configuration: Configuration, isOld: boolean): Entry {
-  const link = { host: 'simulated', port: 7_100 };
-  const members = ids.map((id) => ({ id, name: id, key: `key-of-${id}`.padEnd(16, '-'), link, http: null }));
-  const founding: Founding = {
-    ...(isOld ? {} : { v: RULES_VERSION }),
-    clusterId: 'cluster-1',
-    epoch: 0,
-    shop: 'Simulated shop',
-    members,
-  };
-  const data = JSON.stringify(founding);
-  return { index: 1, term: 1, payload: { kind: 'configuration', configuration, data } };
 }
 
 const asError = (cause: unknown): Error => (cause instanceof Error ? cause : new Error(String(cause)));

@@ -1,4 +1,5 @@
 /** Virtual time: what is to happen when, in ms. Of what is due at the same time, what was asked for first comes first. */
+import { performance } from 'node:perf_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
 
 type Due = { readonly at: number; readonly order: number; work: (() => void) | null };
@@ -62,6 +63,17 @@ export class Timeline {
       if (least === at) return;
       swap(heap, at, least);
       at = least;
+    }
+  }
+
+  /** During `work` this is what `performance.now` tells: how long a slice of work takes must not depend on the machine. */
+  async asTheClock<T>(work: () => Promise<T>): Promise<T> {
+    const now = performance.now.bind(performance);
+    performance.now = () => this.now;
+    try {
+      return await work();
+    } finally {
+      performance.now = now;
     }
   }
 }

@@ -1,0 +1,77 @@
+/**
+ * Slow disks cost what a majority's take and no more. With the app's own timeouts and policy, on simulated time, so that no
+ * machine changes the figures.
+ */
+import { describe, expect, it } from 'vitest';
+import { CommandSchema } from '../../../shared/domain/commands.ts';
+import { defaultRules } from '../../membership/policy/types.ts';
+import { Random } from '../../raft/testing/random.ts';
+import { found } from './founding.ts';
+import { SimNetwork } from './network.ts';
+import { Timeline } from './timeline.ts';
+import type { SimWorkstation } from './workstation.ts';
+
+const THREE = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
+const CHANGE = CommandSchema.parse({ type: 'printer.create', maker: 'M', model: 'One' });
+/** A sync takes up to this share longer, so that disks overtake each other. */
+const JITTER = 0.2;
+/** Network, ticks and the disks that are well. */
+const OVERHEAD_MS = 60;
+
+const leads = ({ view }: SimWorkstation) => view?.role === 'leader';
+
+/** A minute with one person at each of three workstations. @param syncsMs of their disks, the leader's first */
+async function minuteWith(syncsMs: readonly number[]) {
+  const [timeline, random] = [new Timeline(), new Random(1)];
+  const failures: unknown[] = [];
+  const violated = (cause: unknown) => failures.push(cause);
+  const network = new SimNetwork(timeline, random);
+  const shop = found(THREE, { timeline, network, random, rules: defaultRules, timing: {}, violated });
+  const pass = (ms: number) => timeline.asTheClock(() => timeline.run(ms, () => undefined));
+  const term = () => Math.max(...shop.map(({ view }) => view?.term ?? 0));
+  const work = async (at: SimWorkstation, waitsMs: number[]) => {
+    for (;;) {
+      await timeline.sleep(random.between(50, 500));
+      const asked = timeline.now;
+      await at.submit(CHANGE).then(() => waitsMs.push(timeline.now - asked), violated);
+    }
+  };
+  for (const workstation of shop) workstation.start();
+  await pass(3_000);
+  const firstTerm = term();
+  shop.sort((one, other) => Number(leads(other)) - Number(leads(one)));
+  const waitsMs = shop.map((workstation, n) => {
+    workstation.disk.syncMs = syncsMs[n] ?? 0;
+    workstation.disk.latency += Math.round(JITTER * workstation.disk.syncMs);
+    const own: number[] = [];
+    void work(workstation, own);
+    return own;
+  });
+  await pass(60_000);
+  return { elections: term() - firstTerm, failures, waitsMs };
+}
+
+describe.each([50, 700, 2_000])('where a sync takes %i ms', (slow) => {
+  it.each([
+    ['the leader', [slow, 0, 0]],
+    ['a follower', [0, slow, 0]],
+  ])('on %s alone, nobody waits for it at the others', async (_, syncsMs) => {
+    const minute = await minuteWith(syncsMs);
+    expect(minute).toMatchObject({ elections: 0, failures: [] });
+    const others = minute.waitsMs.filter((_, n) => syncsMs[n] === 0).flat();
+    expect(others.length).toBeGreaterThan(400);
+    expect(Math.max(...others)).toBeLessThan(OVERHEAD_MS);
+  });
+
+  it.each([
+    ['the leader and a follower', [slow, slow, 0]],
+    ['both followers', [0, slow, slow]],
+    ['all three', [slow, slow, slow]],
+  ])('on %s, a change waits for the write under way and for its own', async (_, syncsMs) => {
+    const minute = await minuteWith(syncsMs);
+    expect(minute).toMatchObject({ elections: 0, failures: [] });
+    const longestMs = Math.max(...minute.waitsMs.flat());
+    expect(longestMs).toBeGreaterThan(slow);
+    expect(longestMs).toBeLessThan(2 * slow * (1 + JITTER) + OVERHEAD_MS);
+  });
+});
