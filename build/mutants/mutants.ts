@@ -43,7 +43,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'a pre-vote is no vote (dissertation §9.6)',
     file: 'raft/election.ts',
     find: "server.role = 'candidate';\n  server.votes.clear();",
-    replace: "server.role = 'candidate';",
+    replace: "server.role = 'candidate';\n  server.preVotes.forEach((id) => server.votes.add(id));",
   },
   {
     name: 'longer-log-wins',

@@ -91,6 +91,11 @@ export class Durability {
     keep(this.#held, to, message);
   }
 
+  /** Whether such a message waits for a write that is under way. */
+  holds(type: Message['type']): boolean {
+    return this.#pending.some(({ held }) => held.some(({ message }) => message.type === type));
+  }
+
   /**
    * Closes a step: what to write, if anything changed, and the messages that wait for nothing.
    *

@@ -10,9 +10,6 @@ import type { MessageOf, NodeId } from './types.ts';
 /** For so many times between heartbeats a learner waits for its leader: one may be lost, and the next one late. */
 const PATIENCE = 2.5;
 
-/** So many elections in a row get the plain timeout, for votes split by chance; then it doubles, up to so many times. */
-const [PLAIN_ELECTIONS, MAX_DOUBLINGS] = [2, 3];
-
 type Candidacy = MessageOf<'vote' | 'preVote'>;
 
 /** A unit of time without office: a leader that is silent for too long is given up. */
@@ -20,7 +17,7 @@ export function tickElection(server: Server): void {
   server.sinceLeader += 1;
   // A candidate that waits for its disk has asked nobody yet: its time begins when it has.
   server.elapsed = server.role === 'candidate' && waitsForDisk(server) ? 0 : server.elapsed + 1;
-  if (!isTimeUp(server)) return askAgain(server);
+  if (!isTimeUp(server)) return;
   server.listening = false;
   if (mayCampaign(server) && !waitsForDisk(server)) return startPreVote(server);
   resetTimer(server);
@@ -89,9 +86,9 @@ function startPreVote(server: Server): void {
   resetTimer(server);
   setLeader(server, null);
   server.role = 'preCandidate';
-  server.votes.clear();
-  server.votes.add(server.id);
-  if (votesSuffice(server)) return startElection(server, false);
+  server.preVotes.clear();
+  server.preVotes.add(server.id);
+  if (suffice(server, server.preVotes)) return startElection(server, false);
   const { lastIndex, lastTerm } = server.log;
   for (const to of otherVoters(server))
     send(server, to, { type: 'preVote', term: server.term + 1, lastIndex, lastTerm });
@@ -100,50 +97,29 @@ function startPreVote(server: Server): void {
 /** Raft §5.2. The own vote counts, and the others are asked, once it is durable. */
 function startElection(server: Server, transfer: boolean): void {
   enterTerm(server, server.term + 1);
-  awaitOutcome(server);
+  resetTimer(server);
   server.vote = server.id;
   server.durability.hardStateChanged();
   server.role = 'candidate';
   server.votes.clear();
-  server.refusals.clear();
   sendOnceDurable(server, server.id, { type: 'voteReply', term: server.term, granted: true });
-  requestVotes(server, transfer);
-}
-
-function requestVotes(server: Server, transfer: boolean): void {
   const { lastIndex, lastTerm } = server.log;
-  for (const to of otherVoters(server).filter((id) => !server.votes.has(id)))
+  for (const to of otherVoters(server))
     sendOnceDurable(server, to, { type: 'vote', term: server.term, lastIndex, lastTerm, transfer });
 }
 
 /**
- * Who has voted waits for the outcome, and the longer the more terms have left nothing in its log. Raft §5.6 wants a timeout far above
- * the time for an answer; where a voter's disk takes longer, its vote would always come a term too late. (PBFT §4.5.2 doubles likewise.)
+ * A candidacy outlasts its timeout, for to ask about the next term changes nothing. Raft §5.6 wants that timeout far above the time
+ * for an answer; where a voter's disk takes longer, its vote would else come too late in every term.
  */
-function awaitOutcome(server: Server): void {
-  resetTimer(server);
-  const doublings = server.term - server.log.lastTerm - PLAIN_ELECTIONS;
-  if (doublings > 0) server.timeout *= 2 ** Math.min(doublings, MAX_DOUBLINGS);
-}
+const isStanding = ({ role, votes, id }: Server): boolean =>
+  role === 'candidate' || (role === 'preCandidate' && votes.has(id));
 
-const waitsLong = ({ timeout, options }: Server): boolean => timeout >= 2 * options.electionTicks;
-
-/** An election that is lost has no slow vote to wait for. */
-function onRefusal(server: Server, from: NodeId): void {
-  server.refusals.add(from);
-  const canWin = isQuorum(configuration(server), (id) => !server.refusals.has(id));
-  if (!canWin && waitsLong(server)) resetTimer(server);
-}
-
-/** A candidacy that lasts longer than a plain one asks anew (Raft §5.1): who has come back meanwhile has not heard of it. */
-function askAgain(server: Server): void {
-  const { role, elapsed, options } = server;
-  if (role !== 'candidate' || !waitsLong(server)) return;
-  if (elapsed > 0 && elapsed % options.electionTicks === 0) requestVotes(server, false);
-}
+/** That vote may yet elect somebody, unless the next term begins; in which it could vote no sooner. */
+const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
-  const granted = request.term > server.term && !refuses(server, from, request);
+  const granted = request.term > server.term && !isWritingVote(server) && !refuses(server, from, request);
   if (granted) giveWay(server, from);
   // A grant echoes the term that was asked for; a refusal tells the own one, which may be newer.
   send(server, from, { type: 'preVoteReply', term: granted ? request.term : server.term, granted });
@@ -153,10 +129,11 @@ export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preV
  * Who lost their leader at the same moment may ask at the same moment, and then each would vote for itself, and nobody lead for
  * another timeout. Of two that would both grant, the one whose id comes first leaves it to the other. That one's question comes
  * before its grant: where two are left of three, neither begins an election that the other has begun. (Of five, others may
- * still have granted both.)
+ * still have granted both.) Who may yet be elected in this term does not give that up.
  */
 function giveWay(server: Server, to: NodeId): void {
-  if (server.role === 'preCandidate' && server.id < to) becomeFollower(server, server.term, null);
+  if (server.role === 'preCandidate' && !isStanding(server) && server.id < to)
+    becomeFollower(server, server.term, null);
 }
 
 export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'preVoteReply'>): void {
@@ -165,8 +142,8 @@ export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'p
     return;
   }
   if (server.role !== 'preCandidate' || reply.term !== server.term + 1) return;
-  server.votes.add(from);
-  if (votesSuffice(server)) startElection(server, false);
+  server.preVotes.add(from);
+  if (suffice(server, server.preVotes)) startElection(server, false);
 }
 
 export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>): void {
@@ -185,16 +162,15 @@ export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>)
     server.vote = from;
     server.durability.hardStateChanged();
   }
-  awaitOutcome(server);
+  resetTimer(server);
   sendOnceDurable(server, from, { type: 'voteReply', term: server.term, granted });
 }
 
 export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'voteReply'>): void {
   if (reply.term > server.term) return becomeFollower(server, reply.term, null);
-  if (server.role !== 'candidate' || reply.term !== server.term) return;
-  if (!reply.granted) return onRefusal(server, from);
+  if (!isStanding(server) || reply.term !== server.term || !reply.granted) return;
   server.votes.add(from);
-  if (votesSuffice(server)) becomeLeader(server);
+  if (suffice(server, server.votes)) becomeLeader(server);
 }
 
 /**
@@ -227,8 +203,8 @@ function isUpToDate({ log }: Server, { lastIndex, lastTerm }: Candidacy): boolea
 }
 
 /** Grants are a set of senders: a doubled one counts once, and one of a learner not at all. */
-function votesSuffice(server: Server): boolean {
-  return isQuorum(configuration(server), (id) => server.votes.has(id));
+function suffice(server: Server, grants: ReadonlySet<NodeId>): boolean {
+  return isQuorum(configuration(server), (id) => grants.has(id));
 }
 
 function otherVoters(server: Server): readonly NodeId[] {

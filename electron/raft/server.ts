@@ -61,10 +61,10 @@ export type Server = {
   leader: NodeId | null;
   commit: Index;
   applied: Index;
-  /** Who granted the vote, or pre-vote, asked for now. */
+  /** Who granted this server its vote in this term; forgotten once it follows. */
   readonly votes: Set<NodeId>;
-  /** Who refused the vote asked for last. */
-  readonly refusals: Set<NodeId>;
+  /** Who granted the pre-vote asked for last. */
+  readonly preVotes: Set<NodeId>;
   /** Ticks since the last campaign, granted vote or word from the leader, and when to campaign. */
   elapsed: number;
   timeout: number;
@@ -112,7 +112,7 @@ export function createServer(options: CoreOptions): Server {
     commit: knownCommit(options, log, configurations.newest.configuration),
     applied: log.baseIndex,
     votes: new Set(),
-    refusals: new Set(),
+    preVotes: new Set(),
     elapsed: 0,
     timeout: electionTimeout(options),
     sinceLeader: 0,

@@ -1,5 +1,5 @@
 /** Elections among voters whose disks take longer for a vote than an election timeout lasts. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { Lone } from './testing/lone.ts';
 import type { SimNode } from './testing/node.ts';
@@ -41,45 +41,75 @@ function afterElection(disks: readonly number[], seed: number): Cluster {
   return cluster;
 }
 
-it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[3, 3]], [[6, 6]], [[0, 0, 3, 3]]])(
-  'somebody is elected where the disks take %j election timeouts',
+it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[0, 30]], [[3, 3]], [[6, 6]]])(
+  'one election is enough where the disks take %j election timeouts',
   (disks) => {
-    expect(SEEDS.filter((seed) => afterElection(disks, seed).leader === null)).toEqual([]);
+    expect(SEEDS.filter((seed) => afterElection(disks, seed).leader?.view.term !== 2)).toEqual([]);
   },
 );
 
-it('a leader that took long to elect is missed as soon as any other', () => {
-  const cluster = afterElection([0, 6], 1);
-  const leader = cluster.elect();
-  expect(leader.view.term).toBeGreaterThan(4);
-  const others = cluster.live.filter((node) => node !== leader);
-  for (const { id } of others) cluster.run(2 * cluster.electionTicks, [id]);
-  expect(others.map(({ view }) => view.leader)).toEqual([null]);
+// Of four, three may pass over a candidate that is still writing its own vote.
+it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])('three are where they take %j', (disks) => {
+  const terms = SEEDS.map((seed) => afterElection(disks, seed).leader?.view.term ?? Infinity);
+  expect(Math.max(...terms)).toBeLessThanOrEqual(4);
 });
 
-/** Who is asked for a vote by a candidate that gets none, and for how many election timeouts, after so many terms without an entry. */
-function inVain(failed: number, refusedBy: readonly string[] = []) {
-  const lone = new Lone({ terms: [50], term: 50 + failed, electionTicks: 10, random: () => 0 });
-  lone.ticks(10);
-  lone.receive('b', { type: 'preVoteReply', term: lone.view.term + 1, granted: true });
+it('who is writing a vote grants no pre-vote until that is told', () => {
+  const lone = new Lone();
+  const grants = () => {
+    lone.receive('c', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    return lone.sent().some(({ message }) => message.type === 'preVoteReply' && message.granted);
+  };
+  lone.receive('b', { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
+  expect(grants()).toBe(false);
   lone.sync();
-  for (const id of refusedBy) lone.receive(id, { type: 'voteReply', term: lone.view.term, granted: false });
-  let ticks = 0;
-  for (; lone.view.role === 'candidate'; ticks++) lone.ticks(1);
-  const asked = lone.sent().flatMap(({ to, message }) => (message.type === 'vote' ? [to] : []));
-  return { timeouts: ticks / 10, asked };
-}
-
-it('a candidacy lasts longer from the third in a row, up to eight times', () => {
-  expect([0, 1, 2, 3, 4, 5].map((failed) => inVain(failed).timeouts)).toEqual([1, 1, 2, 4, 8, 8]);
+  expect(grants()).toBe(true);
 });
 
-it('a long candidacy asks anew with each election timeout, for somebody may have come back', () => {
-  expect(inVain(0).asked).toEqual(['b', 'c']);
-  expect(inVain(2).asked).toEqual(['b', 'c', 'b', 'c']);
-});
+describe('a candidate whose time is up, and who asks about the next term,', () => {
+  const LATE = { type: 'voteReply', term: 1, granted: true } as const;
 
-it('a candidacy is long only while it can be won', () => {
-  expect(inVain(5, ['b', 'b']).timeouts).toBe(8);
-  expect(inVain(5, ['b', 'c']).timeouts).toBe(1);
+  function timedOut(): Lone {
+    const lone = new Lone({ voters: ['a', 'b', 'c', 'd', 'e'] });
+    lone.ticks(20);
+    for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 1, granted: true });
+    lone.sync();
+    lone.ticks(20);
+    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
+    return lone;
+  }
+
+  it('is elected by votes that come late, though another has asked meanwhile', () => {
+    const lone = timedOut();
+    lone.receive('b', LATE);
+    lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    lone.ticks(20);
+    lone.receive('c', LATE);
+    expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
+  });
+
+  it('counts votes and pre-votes apart', () => {
+    const lone = timedOut();
+    lone.receive('b', { type: 'preVoteReply', term: 2, granted: true });
+    lone.receive('c', LATE);
+    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
+  });
+
+  it('takes no vote along into the next term', () => {
+    const lone = timedOut();
+    lone.receive('b', LATE);
+    for (const from of ['c', 'd']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
+    lone.sync();
+    lone.receive('c', { ...LATE, term: 2 });
+    expect(lone.view).toMatchObject({ role: 'candidate', term: 2 });
+  });
+
+  it('does not take office a second time in one term', () => {
+    const lone = timedOut();
+    for (const from of ['b', 'c']) lone.receive(from, LATE);
+    lone.sync();
+    lone.ticks(60);
+    for (const from of ['b', 'c', 'd']) lone.receive(from, LATE);
+    expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
+  });
 });
