@@ -42,6 +42,9 @@ const RULES: PolicyRules = {
   lag: 16,
 };
 const CLIENTS = 2;
+/** One shop in so many has disks that may be slower than an election timeout, and stay so when it is healed. */
+const SLOW_EVERY = 5;
+const SLOW_SYNCS_MS = [0, 0, 300, 700, 1_800];
 
 /** @throws Violation (or what a replica failed with) at the first thing that is wrong */
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
@@ -91,6 +94,7 @@ class Run {
     this.#people = new People(this.timeline, random, this.#shop);
     for (const { disk } of this.#shop) {
       disk.latency = random.pick([1, 3, 30, 100]);
+      if (seed % SLOW_EVERY === 0) disk.syncMs = random.pick(SLOW_SYNCS_MS);
     }
   }
 
