@@ -32,7 +32,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'vote-forgotten',
-    foundAt: 128,
+    foundAt: 53,
     rule: 'the vote survives a restart (fig. 2)',
     file: 'raft/server.ts',
     find: 'vote: term === hardState.term ? hardState.vote : null,',
@@ -47,6 +47,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'longer-log-wins',
+    foundAt: 26,
     rule: 'the later last term is more up to date than the longer log (§5.4.1)',
     file: 'raft/election.ts',
     find: 'return lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex);',
@@ -54,6 +55,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'later-term-suffices',
+    foundAt: 52,
     rule: 'in one term the longer log is more up to date (§5.4.1)',
     file: 'raft/election.ts',
     find: '(lastTerm === log.lastTerm && lastIndex >= log.lastIndex);',
@@ -75,7 +77,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'old-term-by-counting',
-    foundAt: 46,
+    foundAt: 26,
     rule: 'entries of earlier terms are not committed by counting (§5.4.2, fig. 8)',
     file: 'raft/commit.ts',
     find: 'if (index <= server.commit || server.log.termAt(index) !== server.term) return false;',
@@ -105,6 +107,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'heartbeat-commits-beyond-match',
+    foundAt: 47,
     rule: 'a heartbeat tells a commit index that the follower is known to hold',
     file: 'raft/heartbeat.ts',
     find: 'Math.min(peer.match, server.commit)',
@@ -126,7 +129,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lease-read',
-    foundAt: 60,
+    foundAt: 71,
     rule: 'a read waits until a majority confirms the leader (dissertation §6.4)',
     file: 'raft/reads.ts',
     find: 'if (!confirmed) return;',
@@ -134,7 +137,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'read-confirmed-by-the-past',
-    foundAt: 60,
+    foundAt: 260,
     rule: 'only an answer to a heartbeat sent after the read confirms it',
     file: 'raft/reads.ts',
     find: '?? 0) >= round,',
@@ -142,6 +145,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'read-before-own-entry',
+    foundAt: 7,
     rule: 'a new leader knows what is committed once an entry of its own term is (dissertation §6.4)',
     file: 'raft/reads.ts',
     find: '  if (!hasCommittedInTerm(server)) return;\n',
@@ -157,6 +161,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'configuration-not-rolled-back',
+    foundAt: 13,
     rule: 'a configuration that is cut off is in force no more (§6)',
     file: 'raft/configuration.ts',
     find: 'this.#known = this.#known.filter((known) => known.index < index);',
@@ -199,6 +204,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'hands-over-for-ever',
+    foundAt: 33,
     rule: 'a successor that does not take over is given up',
     file: 'raft/handover.ts',
     find: 'leading.handover.ticksLeft -= 1;',
@@ -214,7 +220,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'snapshots-mixed',
-    foundAt: 94,
+    foundAt: 58,
     rule: 'chunks of two senders are never put together',
     file: 'raft/snapshot-receiving.ts',
     find: 'if (receiving !== null && receiving.from === from && receiving.term === term) {',
@@ -244,7 +250,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'stalled-disk-leads-on',
-    foundAt: 23,
+    foundAt: 35,
     rule: 'a leader whose own disk hangs hands over, if the others can do without it',
     file: 'raft/stalled-disk.ts',
     find: 'if (tooLong < 0 ||',

@@ -110,12 +110,13 @@ function startElection(server: Server, transfer: boolean): void {
 
 /**
  * A candidacy outlasts its timeout, for to ask about the next term changes nothing. Raft §5.6 wants that timeout far above the time
- * for an answer; where a voter's disk takes longer, its vote would else come too late in every term.
+ * for an answer; where a voter's disk takes longer, its vote would else come too late in every term. It ends with
+ * `becomeFollower`, which forgets the votes: so nobody takes office twice in one term.
  */
 const isStanding = ({ role, votes, id }: Server): boolean =>
   role === 'candidate' || (role === 'preCandidate' && votes.has(id));
 
-/** That vote may yet elect somebody, unless the next term begins; in which it could vote no sooner. */
+/** For itself or another. A new term would waste that vote, and the next one would have to wait behind it. */
 const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
@@ -129,11 +130,12 @@ export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preV
  * Who lost their leader at the same moment may ask at the same moment, and then each would vote for itself, and nobody lead for
  * another timeout. Of two that would both grant, the one whose id comes first leaves it to the other. That one's question comes
  * before its grant: where two are left of three, neither begins an election that the other has begun. (Of five, others may
- * still have granted both.) Who may yet be elected in this term does not give that up.
+ * still have granted both.) Who may yet be elected in this term gives up only the next.
  */
 function giveWay(server: Server, to: NodeId): void {
-  if (server.role === 'preCandidate' && !isStanding(server) && server.id < to)
-    becomeFollower(server, server.term, null);
+  if (server.role !== 'preCandidate' || server.id > to) return;
+  if (isStanding(server)) server.role = 'candidate';
+  else becomeFollower(server, server.term, null);
 }
 
 export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'preVoteReply'>): void {

@@ -1,7 +1,7 @@
 /** Elections among voters whose disks take longer for a vote than an election timeout lasts. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
-import { Lone } from './testing/lone.ts';
+import { entries, Lone } from './testing/lone.ts';
 import type { SimNode } from './testing/node.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
@@ -49,10 +49,13 @@ it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[0, 30]], [[3, 3]], [[6, 6]]])(
 );
 
 // Of four, three may pass over a candidate that is still writing its own vote.
-it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])('three are where they take %j', (disks) => {
-  const terms = SEEDS.map((seed) => afterElection(disks, seed).leader?.view.term ?? Infinity);
-  expect(Math.max(...terms)).toBeLessThanOrEqual(4);
-});
+it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])(
+  'three elections are enough where the disks take %j election timeouts',
+  (disks) => {
+    const terms = SEEDS.map((seed) => afterElection(disks, seed).leader?.view.term ?? Infinity);
+    expect(Math.max(...terms)).toBeLessThanOrEqual(4);
+  },
+);
 
 it('who is writing a vote grants no pre-vote until that is told', () => {
   const lone = new Lone();
@@ -64,6 +67,21 @@ it('who is writing a vote grants no pre-vote until that is told', () => {
   expect(grants()).toBe(false);
   lone.sync();
   expect(grants()).toBe(true);
+});
+
+it('who is only writing entries when its leader is lost grants one at once', () => {
+  const lone = new Lone();
+  lone.receive('b', {
+    type: 'append',
+    term: 1,
+    prevIndex: 0,
+    prevTerm: 0,
+    entries: entries(1, 1),
+    commit: 0,
+  });
+  lone.step({ type: 'disconnected', peer: 'b' });
+  lone.receive('c', { type: 'preVote', term: 2, lastIndex: 1, lastTerm: 1 });
+  expect(lone.sent()).toEqual([{ to: 'c', message: { type: 'preVoteReply', term: 2, granted: true } }]);
 });
 
 describe('a candidate whose time is up, and who asks about the next term,', () => {
@@ -86,6 +104,13 @@ describe('a candidate whose time is up, and who asks about the next term,', () =
     lone.ticks(20);
     lone.receive('c', LATE);
     expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
+  });
+
+  it('leaves that term to another who asks at the same moment', () => {
+    const lone = timedOut();
+    lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
+    for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
+    expect(lone.view.term).toBe(1);
   });
 
   it('counts votes and pre-votes apart', () => {

@@ -253,7 +253,7 @@ export type CoreOptions = Readonly<{
   maxInflightBytes: number;
   /** Proposals are refused as `busy` while the uncommitted part of the log is larger than this. */
   maxUncommittedBytes: number;
-  /** A leader whose own write takes this long hands over, if a majority of the others is further than its disk. */
+  /** A leader whose disk finishes nothing for this long hands over, if a majority of the others is further than its disk. */
   stalledDiskTicks: number;
   /** Entries kept in memory behind a snapshot for followers that are a little late, and their bytes at most. */
   keepBehindSnapshot: number;

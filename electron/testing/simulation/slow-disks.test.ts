@@ -55,10 +55,10 @@ describe.each([50, 700, 2_000])('where a sync takes %i ms', (slow) => {
   it.each([
     ['the leader', [slow, 0, 0]],
     ['a follower', [0, slow, 0]],
-  ])('on %s alone, nobody waits for it at the others', async (_, syncsMs) => {
+  ])('on %s alone, nobody waits for it but at a slow follower', async (_, syncsMs) => {
     const minute = await minuteWith(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
-    const others = minute.waitsMs.filter((_, n) => syncsMs[n] === 0).flat();
+    const others = minute.waitsMs.filter((_, n) => n === 0 || syncsMs[n] === 0).flat();
     expect(others.length).toBeGreaterThan(400);
     expect(Math.max(...others)).toBeLessThan(OVERHEAD_MS);
   });
@@ -70,6 +70,7 @@ describe.each([50, 700, 2_000])('where a sync takes %i ms', (slow) => {
   ])('on %s, a change waits for the write under way and for its own', async (_, syncsMs) => {
     const minute = await minuteWith(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
+    for (const { length } of minute.waitsMs) expect(length).toBeGreaterThan(10);
     const longestMs = Math.max(...minute.waitsMs.flat());
     expect(longestMs).toBeGreaterThan(slow);
     expect(longestMs).toBeLessThan(2 * slow * (1 + JITTER) + OVERHEAD_MS);
