@@ -169,9 +169,7 @@ class Run {
       for (const workstation of this.#shop) workstation.start();
       return this.#shop.every(({ stays }) => stays);
     });
-    await this.#until('a leader', () =>
-      this.#shop.some(({ view }) => view?.role === 'leader' && view.committedInTerm),
-    );
+    await this.#until('a leader', () => this.#shop.some(leads));
     this.#people.goHome();
     await this.#until('everybody is answered', () => this.#people.waiting === 0);
     const wanted = Math.min(3, this.#shop.length < 3 ? 1 : 3);
@@ -182,8 +180,10 @@ class Run {
     const last = () => Math.max(...this.#shop.map(({ view }) => view?.lastIndex ?? 0));
     const equal = () => applied().size === 1 && applied().has(last());
     await this.#until('equal logs, all of them applied', equal);
-    for (const workstation of this.#shop) await this.#until('a read on everybody', workstation.barrier());
     await this.#until('nobody has anything to get back', () => this.#shop.every(({ disk }) => !disk.damaged));
+    // That takes a hand-over, which on slow disks lasts longer than a read waits.
+    await this.#until('a leader that stays', () => hasLastingLeader(this.#shop));
+    for (const workstation of this.#shop) await this.#until('a read on everybody', workstation.barrier());
     await this.#until('equal logs again', equal);
   }
 
@@ -219,6 +219,17 @@ class Run {
       messages: this.#network.delivered,
     };
   }
+}
+
+const leads = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && view.committedInTerm;
+
+/** Everybody follows one that is not handing over, and knows of no damage for which it would. */
+function hasLastingLeader(shop: readonly SimWorkstation[]): boolean {
+  const leader = shop.find(leads);
+  if (leader?.view?.transferringTo !== null) return false;
+  return shop.every(
+    ({ id, view }) => view?.leader === leader.id && leader.replica?.peers.get(id)?.damaged !== true,
+  );
 }
 
 const asError = (cause: unknown): Error => (cause instanceof Error ? cause : new Error(String(cause)));
