@@ -26,7 +26,7 @@ describe('what is wrong in one place', () => {
   });
 
   it('is found where it has a seed wait for ever', async () => {
-    const find = 'return await run.run();';
+    const find = 'return run.timeline.asTheClock(';
     const mutant = { name: 'waits', rule: '', level: 'shop', file: 'testing/simulation/run.ts' } as const;
     const asked = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
     const replace = `await new Promise(() => undefined); ${find}`;
