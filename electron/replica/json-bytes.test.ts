@@ -38,6 +38,16 @@ it('writes what `JSON.stringify` does, where keys are to stay as they were made'
   );
 });
 
+it('writes any character as `JSON.stringify` does, in a short text and in a long one', () => {
+  const characters = [...Array(0x200).keys(), 0x2028, 0xd800, 0xffff].map((code) =>
+    String.fromCharCode(code),
+  );
+  for (const plain of ['', 'PLA', 'Dried for a night. '.repeat(10)])
+    for (const one of characters)
+      for (const text of [one + plain, plain + one])
+        expect(jsonBytes().value(text).text()).toBe(JSON.stringify(text));
+});
+
 it('writes a row without what says nothing', () => {
   fc.assert(
     fc.property(commandLogs, (log) => {

@@ -13,6 +13,10 @@ const byte = (character: string) => character.charCodeAt(0);
 const [QUOTE, BACKSLASH, COMMA, COLON] = [byte('"'), byte('\\'), byte(','), byte(':')];
 const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [byte('['), byte(']'), byte('{'), byte('}')];
 const [FIRST_PLAIN, LAST_PLAIN] = [byte(' '), byte('~')];
+/** From this length on, two calls into the runtime take less than a look at each character: half as much for 200. */
+const LONG = 48;
+/** What JSON escapes, or UTF-8 takes several bytes for. */
+const NOT_PLAIN = /[^ !#-[\]-~]/;
 const USUAL_BYTES = 16 * 1024;
 
 class JsonBytes {
@@ -94,6 +98,7 @@ class JsonBytes {
   }
 
   #string(text: string): void {
+    if (text.length >= LONG) return this.#longString(text);
     const bytes = this.#room(text.length + 2);
     let end = this.#end;
     bytes[end++] = QUOTE;
@@ -105,6 +110,14 @@ class JsonBytes {
     }
     bytes[end++] = QUOTE;
     this.#end = end;
+  }
+
+  #longString(text: string): void {
+    if (NOT_PLAIN.test(text)) return this.#escaped(text);
+    this.#byte(QUOTE);
+    const length = this.#room(text.length).write(text, this.#end, 'latin1');
+    this.#end += length;
+    this.#byte(QUOTE);
   }
 
   #escaped(text: string): void {

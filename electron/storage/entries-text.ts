@@ -21,6 +21,8 @@ const BEFORE_COMMAND = String.raw`,\"payload\":{\"kind\":\"command\",\"data\":\"
 export class EntriesText {
   #bytes = Buffer.allocUnsafeSlow(USUAL_BYTES);
   #end = 0;
+  /** One command in UTF-8: V8 goes through bytes in half the time that it takes for the characters of a string. */
+  readonly #command = Buffer.allocUnsafeSlow(ONE_PASS_CHARACTERS * MOST_UTF8);
 
   /**
    * As many of the entries as fit into `maxBytes`, and at least one if there is one: their list as JSON, escaped as within a
@@ -72,16 +74,18 @@ export class EntriesText {
   /** False, and nothing is put, unless all of it is printable ASCII. */
   #putEscapedTwice(text: string): boolean {
     const bytes = this.#bytes;
+    const command = this.#command;
+    const length = command.write(text);
     let end = this.#end;
-    for (let at = 0; at < text.length; at++) {
-      const unit = text.charCodeAt(at);
-      if (unit < FIRST_PLAIN || unit > LAST_PLAIN) return false;
-      if (unit === QUOTE || unit === BACKSLASH) {
+    for (let at = 0; at < length; at++) {
+      const byte = command[at] ?? 0;
+      if (byte < FIRST_PLAIN || byte > LAST_PLAIN) return false;
+      if (byte === QUOTE || byte === BACKSLASH) {
         bytes[end++] = BACKSLASH;
         bytes[end++] = BACKSLASH;
         bytes[end++] = BACKSLASH;
       }
-      bytes[end++] = unit;
+      bytes[end++] = byte;
     }
     this.#end = end;
     return true;
