@@ -3,7 +3,8 @@ import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { type Cluster, shopCluster } from './cluster.ts';
 import { metricsOf, valuesOf } from './metrics-of.ts';
-import type { Figure } from './part.ts';
+import { MUSTS } from './musts.ts';
+import type { Figure, Must } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf } from './spread.ts';
 
@@ -21,7 +22,7 @@ export const residentOf = ({ numbers, url }: Cluster): Promise<readonly number[]
   Promise.all(numbers.map(async (n) => (await valuesOf(url(n)))('process_resident_memory_bytes') / 2 ** 20));
 
 /** Of all of its workstations. */
-export const memory = async (shop: ShopProcesses, when: string, must?: string): Promise<Figure> =>
+export const memory = async (shop: ShopProcesses, when: string, must?: Must): Promise<Figure> =>
   figureOf(`memory ${when}: resident`, 'MB', await residentOf(shopCluster(shop)), must);
 
 /** Has 64 clients write so often. Rejects unless all of it was done. */
@@ -78,5 +79,5 @@ export async function flatness(
       costs.map((pair) => pair[which]),
     );
   const ratios = costs.map(([one, other]) => one / other);
-  return [each(1, small), each(0, large), figureOf(`${large} ÷ ${small}`, '×', ratios, '0.80–1.20 ×')];
+  return [each(1, small), each(0, large), figureOf(`${large} ÷ ${small}`, '×', ratios, MUSTS.flat)];
 }

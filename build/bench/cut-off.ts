@@ -1,15 +1,13 @@
 /** How long nothing can be written when the leader is cut off from the network: it runs on, and nobody hears that it is gone. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { defaultTiming } from '../../electron/replica/options.ts';
 import { sharedClock } from './client/orders.ts';
 import type { LanShop } from './lan/lan-shop.ts';
 import { onLan } from './lan/on-lan.ts';
+import { MUSTS } from './musts.ts';
 import type { Result } from './part.ts';
-import { spread } from './spread.ts';
+import { figureOf } from './spread.ts';
 
 const WHAT = 'the leader cut off from the network → next write';
-/** Timeouts are drawn from once to twice that time. */
-const MUST_MS = 2 * 2 * defaultTiming.election;
 /** So that everybody has caught up. */
 const SETTLE_MS = 1_000;
 
@@ -17,8 +15,7 @@ export const cutOff = (times: number): Promise<readonly Result[]> =>
   onLan(WHAT, 3, async (shop) => {
     const sample: number[] = [];
     for (let n = 0; n < times; n++) sample.push(await once(shop, `cut-${n}`));
-    const must = `${MUST_MS.toLocaleString('en')} ms`;
-    return [{ kind: 'figure', what: WHAT, unit: 'ms', times, ours: spread(sample), must }];
+    return [figureOf(WHAT, 'ms', sample, MUSTS.silent)];
   });
 
 /** @returns ms from the cut to the first acknowledgement, by another workstation, of a write that began after it */

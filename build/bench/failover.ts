@@ -4,13 +4,14 @@ import { withShop } from '../measure/with-shop.ts';
 import { type Cluster, shopCluster } from './cluster.ts';
 import { withEtcd } from './etcd/etcd.ts';
 import { cutOff } from './cut-off.ts';
+import { MUSTS } from './musts.ts';
 import type { Asked, Figure, Part } from './part.ts';
 import { spread } from './spread.ts';
 
 /** What happens to the leader, and what must come of it. */
 const FATES = [
-  { what: 'kill -9 of the leader → next write', signal: 'SIGKILL', must: 'median 200 ms, worst 600 ms' },
-  { what: 'the leader frozen (SIGSTOP) → next write', signal: 'SIGSTOP', must: '2,000 ms' },
+  { what: 'kill -9 of the leader → next write', signal: 'SIGKILL', must: MUSTS.killed },
+  { what: 'the leader frozen (SIGSTOP) → next write', signal: 'SIGSTOP', must: MUSTS.silent },
 ] as const;
 const TIMES_A_ROUND = 5;
 /** So that everybody has caught up. */

@@ -5,7 +5,8 @@ import { type Cluster, shopCluster } from './cluster.ts';
 import { LOAD, residentOf, REST_MS, write } from './cost.ts';
 import { withEtcd } from './etcd/etcd.ts';
 import { inTurns, ratioOf } from './in-turns.ts';
-import type { Figure, Part } from './part.ts';
+import { MUSTS } from './musts.ts';
+import type { Figure, Must, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
 import { withClients } from './with-clients.ts';
@@ -31,10 +32,10 @@ export const growth: Part = {
           ours: { ...shopCluster(shop), fill: (writes) => write(shop, clients, writes) },
           theirs: etcd && { ...etcd.cluster, fill: (writes) => etcd.load({ ...LOAD, atMost: writes }) },
         };
-        const founded = await memoryAtRest(both, 'at rest, as it was founded', '100 MB');
+        const founded = await memoryAtRest(both, 'at rest, as it was founded', MUSTS.memoryAtRest);
         await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
         await each(both, ({ fill }) => fill(WRITES));
-        const filled = await memoryAtRest(both, `after ${WRITES} writes`, '200 MB');
+        const filled = await memoryAtRest(both, `after ${WRITES} writes`, MUSTS.memoryAtWork);
         return [founded, filled, ...(await starts(both)), await catchUp(both)];
       }),
     ),
@@ -48,14 +49,14 @@ async function each<T>(
   return { theirs: theirs && (await act(theirs)), ours: await act(ours) };
 }
 
-async function memoryAtRest(both: Both<Contender>, when: string, must: string): Promise<Figure> {
+async function memoryAtRest(both: Both<Contender>, when: string, must: Must): Promise<Figure> {
   await pause(REST_MS);
   return besideEtcd(`memory ${when}: resident`, 'MB', await each(both, residentOf), must);
 }
 
 async function starts({ ours, theirs }: Both<Contender>): Promise<readonly Figure[]> {
   const told = (samples: Both<readonly number[]>) =>
-    besideEtcd('killed and started → a linearizable read', 'ms', samples, '1,000 ms');
+    besideEtcd('killed and started → a linearizable read', 'ms', samples, MUSTS.start);
   if (theirs === null) {
     const own: number[] = [];
     while (own.length < 2 * ROUNDS) own.push(await comeBack(ours, 0));
@@ -97,5 +98,5 @@ const besideEtcd = (
   what: string,
   unit: Figure['unit'],
   { ours, theirs }: Both<readonly number[]>,
-  must?: string,
+  must?: Must,
 ): Figure => ({ ...figureOf(what, unit, ours, must), ...(theirs && { theirs: spread(theirs) }) });

@@ -5,6 +5,7 @@ import { buildState } from '../measure/large/build.ts';
 import { FINISHED } from '../measure/large/history.ts';
 import { type Clients, startClients } from './client/clients.ts';
 import { costsOf, flatness, memory, REST_MS, STRETCH, write } from './cost.ts';
+import { MUSTS } from './musts.ts';
 import type { Figure, Part } from './part.ts';
 
 const FEW = 1_000;
@@ -52,7 +53,7 @@ async function work(shop: ShopProcesses, clients: Clients): Promise<void> {
 }
 
 async function memories(shop: ShopProcesses, clients: Clients): Promise<readonly Figure[]> {
-  const look = (when: string) => memory(shop, `${when}, with ${called(FINISHED)}`, '200 MB');
+  const look = (when: string) => memory(shop, `${when}, with ${called(FINISHED)}`, MUSTS.memoryAtWork);
   await pause(REST_MS);
   const atRest = await look('at rest');
   await work(shop, clients);

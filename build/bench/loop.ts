@@ -4,6 +4,7 @@ import { until } from '../../electron/testing/until.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { REST_MS, STRETCH, write } from './cost.ts';
+import { MUSTS } from './musts.ts';
 import type { Figure, Part } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf, spread } from './spread.ts';
@@ -45,7 +46,7 @@ function overRounds(rounds: readonly (readonly Figure[])[]): readonly Figure[] {
 }
 
 /** Much is written, and imported. @param where put before what is measured */
-async function busy(shop: ShopProcesses, clients: Clients, where = ''): Promise<readonly Figure[]> {
+async function busy(shop: ShopProcesses, clients: Clients, where: string): Promise<readonly Figure[]> {
   await clients.order({ kind: 'lay', url: shop.url(await shop.untilLed()) });
   const written = await during(shop, `${where}while 64 clients write`, () => load(shop, clients));
   const imported = await during(shop, `${where}while ${ROWS * FILES} rows are imported`, async () => {
@@ -61,7 +62,7 @@ const load = async (shop: ShopProcesses, clients: Clients) =>
   });
 
 async function ofThree(shop: ShopProcesses, clients: Clients, rounds: number): Promise<readonly Figure[]> {
-  const whileBusy = await busy(shop, clients);
+  const whileBusy = await busy(shop, clients, 'in three that share the machine, ');
   const caughtUp: (readonly Figure[])[] = [];
   for (let round = 0; round < rounds; round++) caughtUp.push(await catchUp(shop, clients));
   return [...whileBusy, ...overRounds(caughtUp)];
@@ -109,9 +110,9 @@ async function during(
 function told(when: string, laps: readonly Lap[]): readonly Figure[] {
   const each = (what: keyof Lap) => laps.map((one) => one[what]);
   return [
-    figureOf(`delay of the event loop ${when}: p99`, 'ms', each('p99Ms'), '10 ms'),
+    figureOf(`delay of the event loop ${when}: p99`, 'ms', each('p99Ms'), MUSTS.delay),
     figureOf(`delay of the event loop ${when}: longest`, 'ms', each('longestMs')),
-    figureOf(`longest slice ${when}: processor time`, 'ms', each('sliceMs'), '50 ms'),
+    figureOf(`longest slice ${when}: processor time`, 'ms', each('sliceMs'), MUSTS.slice),
   ];
 }
 

@@ -16,6 +16,7 @@ import { million } from './million.ts';
 import { misfortune } from './misfortune/misfortune.ts';
 import { overload } from './misfortune/overload.ts';
 import { slowLine } from './misfortune/slow-line.ts';
+import { verdictOf } from './musts.ts';
 import { beginning, type Options, readOptions, usage } from './options.ts';
 import type { Part, Result } from './part.ts';
 import { rest } from './rest.ts';
@@ -23,7 +24,7 @@ import { run } from './run.ts';
 import { size } from './size.ts';
 import { soak } from './soak.ts';
 import { throughput } from './throughput.ts';
-import { tables } from './words.ts';
+import { summary, tables } from './words.ts';
 
 const PARTS: readonly Part[] = [
   throughput,
@@ -75,6 +76,7 @@ async function bench({ parts, asked, json }: Options): Promise<void> {
     remark(`bench: ${inspect(failure.cause)}`);
     process.exitCode = 1;
   }
-  if (json) say(JSON.stringify({ machine, results }, null, 2));
+  const judged = results.map((result) => ({ ...result, verdict: verdictOf(result) }));
+  say(json ? JSON.stringify({ machine, results: judged }, null, 2) : `\n${summary(results)}`);
   if (parts.length < PARTS.length) remark('\nThere are more parts: npm run bench -- --help');
 }

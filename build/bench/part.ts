@@ -2,6 +2,9 @@
 
 export type Spread = Readonly<{ median: number; least: number; most: number }>;
 
+/** Bounds for the median of a figure, in its unit; `worst` is one for the largest value. */
+export type Must = Readonly<{ atLeast?: number; atMost?: number; worst?: number }>;
+
 /**
  * Rates in operations a second, times in ms, each over the rounds. `refused` were certainly not done; of those
  * `unanswered` nobody knows.
@@ -24,8 +27,8 @@ export type Rates = Readonly<{
   theirs?: Side;
   /** Ours ÷ theirs, of the rates of one round each. */
   ratio?: Spread;
-  must?: string;
-  aim?: string;
+  must?: Must;
+  aim?: number;
 }>;
 
 /** How long it takes, or how much of something, each of which was measured `times` times. */
@@ -33,11 +36,11 @@ export type Figure = Readonly<{
   kind: 'figure';
   what: string;
   /** '': a count. */
-  unit: 'ms' | 'µs' | 'MB' | 'kB/s' | '%' | '×' | '';
+  unit: 'ms' | 'µs' | 'MB' | 'kB/s' | '/s' | '%' | '×' | '';
   times: number;
   ours: Spread;
   theirs?: Spread;
-  must?: string;
+  must?: Must;
 }>;
 
 /** What could not be measured here, and why. */

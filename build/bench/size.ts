@@ -4,6 +4,7 @@ import { atRest } from './lan/at-rest.ts';
 import type { LanShop } from './lan/lan-shop.ts';
 import { onLan } from './lan/on-lan.ts';
 import { during } from './lan/stretch.ts';
+import { MUSTS } from './musts.ts';
 import type { Figure, Part, Result } from './part.ts';
 import { figureOf } from './spread.ts';
 
@@ -49,7 +50,12 @@ async function sideBySide(few: Rested, many: Rested): Promise<readonly Figure[]>
   return [
     costFigure(few, costs, 0),
     costFigure(many, costs, 1),
-    figureOf(`… ${many.called} ÷ ${few.called}`, '×', ratios, '2 ×'),
+    figureOf(
+      `the leader’s time for a write, ${many.called} ÷ ${few.called}`,
+      '×',
+      ratios,
+      MUSTS.leaderOfThirty,
+    ),
   ];
 }
 

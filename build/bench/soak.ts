@@ -2,13 +2,15 @@
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import type { Clients } from './client/clients.ts';
 import { type Metrics, metricsOf } from './metrics-of.ts';
+import { MUSTS } from './musts.ts';
 import type { Figure, Part } from './part.ts';
-import { spread } from './spread.ts';
+import { figureOf, spread } from './spread.ts';
 import { withClients } from './with-clients.ts';
 
 const MINUTES = 60;
 /** What is compared: so many at the end, and as many after the first ones, in which V8 compiles and the heap finds its size. */
 const COMPARED = 10;
+const [EARLY, LATE] = [COMPARED, MINUTES - COMPARED];
 /** 160 a second, one in ten a change: an hour has as many changes as a busy shop has in months. */
 const LOAD = { operation: 'mixed', clients: 16, everyMs: 100, warmUpMs: 0, ms: 60_000 } as const;
 
@@ -34,11 +36,20 @@ async function hour(shop: ShopProcesses, clients: Clients): Promise<readonly Fig
     await clients.order({ kind: 'load', url, run: `soak-${minute}`, ...LOAD });
     minutes.push(await Promise.all(shop.numbers.map((number) => metricsOf(shop.url(number)))));
   }
-  return LOOKED_AT.flatMap(({ what, unit, of }) =>
-    [COMPARED, MINUTES - COMPARED].map((from): Figure => {
-      const sample = minutes.slice(from, from + COMPARED).flatMap((all) => all.map(of));
-      const when = `minutes ${from + 1} to ${from + COMPARED}`;
-      return { kind: 'figure', what: `${what}, ${when}`, unit, times: sample.length, ours: spread(sample) };
-    }),
-  );
+  return LOOKED_AT.flatMap(({ what, unit, of }) => {
+    /** For each workstation, what it had in each of the minutes from that one on. */
+    const from = (minute: number) =>
+      shop.numbers.map((_, n) =>
+        minutes.slice(minute, minute + COMPARED).flatMap((all) => all.map(of)[n] ?? []),
+      );
+    const [early, late] = [from(EARLY), from(LATE)];
+    const growth = late.map((sample, n) => spread(sample).median / spread(early[n] ?? []).median);
+    return [
+      figureOf(`${what}, ${called(EARLY)}`, unit, early.flat()),
+      figureOf(`${what}, ${called(LATE)}`, unit, late.flat()),
+      figureOf(`${what}, ${called(LATE)} ÷ ${called(EARLY)}`, '×', growth, MUSTS.noGrowth),
+    ];
+  });
 }
+
+const called = (from: number) => `minutes ${from + 1} to ${from + COMPARED}`;

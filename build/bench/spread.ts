@@ -1,4 +1,4 @@
-import type { Figure, Spread } from './part.ts';
+import type { Figure, Must, Spread } from './part.ts';
 
 /** The median of an even sample lies between the two in the middle. Throws on an empty sample. */
 export function spread(sample: readonly number[]): Spread {
@@ -14,7 +14,7 @@ export const figureOf = (
   what: string,
   unit: Figure['unit'],
   sample: readonly number[],
-  must?: string,
+  must?: Must,
 ): Figure => ({
   kind: 'figure',
   what,

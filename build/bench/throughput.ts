@@ -2,20 +2,28 @@
 import type { Operation } from './client/operations.ts';
 import { withEtcd } from './etcd/etcd.ts';
 import { compared, type Loaded, loaded, sideOf } from './loaded.ts';
-import type { Part, Rates } from './part.ts';
+import { MUSTS } from './musts.ts';
+import type { Figure, Must, Part, Rates } from './part.ts';
 import { untilQuiet } from './quiet.ts';
+import { figureOf } from './spread.ts';
 import { warmUp } from './warm-up.ts';
 import { followerOf, withClients } from './with-clients.ts';
-import { share } from './words.ts';
 
 /** What is asked, by how many clients at once, where if not at the leader, and what multiple of etcd's rate it must and should reach. */
-type Load = Readonly<{ operation: Asked; clients: number; atFollower?: true; must?: number; aim?: number }>;
+type Load = Readonly<{
+  operation: Asked;
+  clients: number;
+  atFollower?: true;
+  must?: number;
+  aim?: number;
+  mustP99?: Must;
+}>;
 type Asked = Exclude<Operation, 'batch'>;
 
 const LOADS: readonly Load[] = [
   { operation: 'write', clients: 1, must: 0.9, aim: 1.2 },
   { operation: 'write', clients: 16, must: 1.3, aim: 2 },
-  { operation: 'write', clients: 64, must: 1.7, aim: 2.5 },
+  { operation: 'write', clients: 64, must: 1.7, aim: 2.5, mustP99: MUSTS.p99 },
   { operation: 'write', clients: 256, must: 1.7, aim: 3 },
   { operation: 'write', clients: 1, atFollower: true },
   { operation: 'write', clients: 64, atFollower: true },
@@ -61,21 +69,29 @@ export const throughput: Part = {
             theirs.push(await etcd.load({ ...times, ...load }));
           }
         }
-        return rows.map(({ load, ours, theirs }) => resultOf(load, ours, theirs));
+        return rows.flatMap(({ load, ours, theirs }) => [
+          resultOf(load, ours, theirs),
+          ...(load.mustP99 === undefined || etcd === null ? [] : [p99Of(load, ours, theirs)]),
+        ]);
       }),
     ),
 };
 
-function resultOf(
-  { operation, clients, atFollower, must, aim }: Load,
-  ours: readonly Loaded[],
-  theirs: readonly Loaded[],
-): Rates {
+const called = ({ operation, clients, atFollower }: Load) =>
+  `${NAMES[operation]}${atFollower ? ' at a follower' : ''}, ${clients} client${clients === 1 ? '' : 's'}`;
+
+function p99Of(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]): Figure {
+  const ratios = ours.map(({ p99 }, round) => p99 / (theirs[round]?.p99 ?? Number.NaN));
+  return figureOf(`${called(load)}: p99 ÷ etcd’s`, '×', ratios, load.mustP99);
+}
+
+function resultOf(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]): Rates {
+  const { must, aim } = load;
   return {
     kind: 'rates',
-    what: `${NAMES[operation]}${atFollower ? ' at a follower' : ''}, ${clients} client${clients === 1 ? '' : 's'}`,
+    what: called(load),
     ...(theirs.length === 0 ? { ours: sideOf(ours) } : compared([ours, theirs])),
-    ...(must === undefined ? {} : { must: share(must) }),
-    ...(aim === undefined ? {} : { aim: share(aim) }),
+    ...(must === undefined ? {} : { must: { atLeast: must } }),
+    ...(aim === undefined ? {} : { aim }),
   };
 }

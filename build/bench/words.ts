@@ -1,8 +1,9 @@
 /** Figures of the benchmark as its table has them. */
 import { ms } from '../../electron/testing/figures.ts';
-import type { Figure, Rates, Result, Side, Spread } from './part.ts';
+import { verdictOf } from './musts.ts';
+import type { Figure, Must, Rates, Result, Side, Spread } from './part.ts';
 
-export const share = (value: number): string => `${value.toFixed(2)} ×`;
+const share = (value: number): string => `${value.toFixed(2)} ×`;
 
 const rate = ({ median, least, most }: Spread) =>
   `${Math.round(median)}/s (${Math.round(least)}–${Math.round(most)})`;
@@ -19,9 +20,9 @@ const headerOf = (beside: string) => {
     ['PrintRaft', 'p50 / p99'],
     [beside, 'p50 / p99'],
   ];
-  return ['what', ...ours, ...theirs, 'ratio', 'must', 'aim'];
+  return ['what', ...ours, ...theirs, 'ratio', 'aim', 'must', 'verdict'];
 };
-const FIGURES = ['what', 'times', 'PrintRaft', 'etcd', 'must'];
+const FIGURES = ['what', 'times', 'measured', 'etcd', 'must', 'verdict'];
 
 /** As Markdown: a table of rates for each that ours stand beside, one of other figures, and a line for each that there is none of. */
 export function tables(results: readonly Result[]): string {
@@ -39,6 +40,19 @@ export function tables(results: readonly Result[]): string {
   ].join('\n\n');
 }
 
+/** How many musts were met and missed, and a line for everything that was missed or is not known. */
+export function summary(results: readonly Result[]): string {
+  const met = results.filter((result) => verdictOf(result) === 'met');
+  const missed = results.filter((result) => verdictOf(result) === 'missed');
+  const open = results.filter((result) => 'must' in result && verdictOf(result) === null);
+  return [
+    `Musts: ${met.length} met, ${missed.length} missed.`,
+    ...missed.map(({ what }) => `- missed: ${what}`),
+    ...open.map(({ what }) => `- not judged: ${what}`),
+    ...results.filter(({ kind }) => kind === 'left out').map(({ what }) => `- not measured: ${what}`),
+  ].join('\n');
+}
+
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const lines = [header, header.map(() => '---'), ...rows];
   return lines.map((line) => `| ${line.join(' | ')} |`).join('\n');
@@ -48,16 +62,42 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
 function amount(value: number, unit: Figure['unit']): string {
   if (unit === 'ms') return ms(value);
   if (unit === '×') return share(value);
+  if (unit === '/s') return `${Math.round(value)}/s`;
+  // What is just above a must of 1 % is not to look like it.
+  if (unit === '%') return `${value.toFixed(2)} %`;
   return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`.trimEnd();
 }
 const amounts = ({ median, least, most }: Spread, unit: Figure['unit']) =>
   `${amount(median, unit)} (${amount(least, unit)}–${amount(most, unit)})`;
 
-function cellsOfFigure({ what, unit, times, ours, theirs, must = '' }: Figure): readonly string[] {
-  return [what, `${times}`, amounts(ours, unit), theirs === undefined ? '' : amounts(theirs, unit), must];
+function bounds({ atLeast, atMost, worst }: Must, unit: Figure['unit']): string {
+  const [least, most, ofWorst] = [atLeast, atMost, worst].map((bound) =>
+    bound === undefined ? undefined : amount(bound, unit),
+  );
+  const ofMedian =
+    least && most ? `${least} to ${most}` : least ? `at least ${least}` : most && `at most ${most}`;
+  return [ofMedian && `median ${ofMedian}`, ofWorst && `at worst ${ofWorst}`].filter(Boolean).join(', ');
 }
 
-function cells({ what, ours, theirs, ratio, must = '', aim = '' }: Rates): readonly string[] {
+/** The cells of its must and of its verdict. */
+function judged(result: Rates | Figure, unit: Figure['unit']): readonly string[] {
+  const verdict = verdictOf(result);
+  return [bounds(result.must ?? {}, unit), verdict === 'missed' ? '**missed**' : (verdict ?? '')];
+}
+
+function cellsOfFigure(figure: Figure): readonly string[] {
+  const { what, unit, times, ours, theirs } = figure;
+  return [
+    what,
+    `${times}`,
+    amounts(ours, unit),
+    theirs === undefined ? '' : amounts(theirs, unit),
+    ...judged(figure, unit),
+  ];
+}
+
+function cells(rates: Rates): readonly string[] {
+  const { what, ours, theirs, ratio, aim } = rates;
   return [
     what,
     rate(ours.perSecond) + failures(ours),
@@ -65,7 +105,7 @@ function cells({ what, ours, theirs, ratio, must = '', aim = '' }: Rates): reado
     theirs === undefined ? '' : rate(theirs.perSecond),
     theirs === undefined ? '' : latencies(theirs),
     ratio === undefined ? '' : `${share(ratio.median)} (${ratio.least.toFixed(2)}–${ratio.most.toFixed(2)})`,
-    must,
-    aim,
+    aim === undefined ? '' : share(aim),
+    ...judged(rates, '×'),
   ];
 }

@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { ownCertificate } from '../../../electron/http/lan-certificate.ts';
 import { freePorts } from '../../../electron/testing/free-ports.ts';
 import { RunningProcess } from '../../../electron/testing/running-process.ts';
+import { startShop } from '../../../electron/testing/shop-processes.ts';
 import { withBundled } from '../../measure/bundled.ts';
 import type { Clients } from '../client/clients.ts';
 import { Etcd } from '../etcd/etcd.ts';
+import { ratioOf } from '../in-turns.ts';
 import { compared, type Loaded, loaded } from '../loaded.ts';
-import type { Part, Rates } from '../part.ts';
+import type { Figure, Part, Result } from '../part.ts';
 import { untilQuiet } from '../quiet.ts';
 import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
@@ -27,12 +29,15 @@ const BARE: readonly Bare[] = [
   { called: 'bare Node, without TLS, with the shop’s rules', isSecure: false, kind: 'rules' },
 ];
 
+/** What a leader could do if its followers cost nothing: no links, and nobody else who wants a core. */
+const ALONE = 'one workstation alone';
+
 /** Has so many clients write to it. */
 type Writing = (clients: number) => Promise<Loaded>;
 
 export const floor: Part = {
   name: 'floor',
-  minutes: 7,
+  minutes: 9,
   onlyByName: true,
   measure: ({ rounds, againstEtcd }) =>
     withBundled('build/bench/floor/node.ts', (program) =>
@@ -42,13 +47,14 @@ export const floor: Part = {
         const started: Started[] = [];
         try {
           if (etcd !== null) others.set('etcd', (count) => etcd.load({ clients: count, ...LOAD }));
-          for (const bare of BARE) {
-            const one = await startBare(program, bare);
+          const rivals = BARE.map((bare) => [bare.called, () => startBare(program, bare)] as const);
+          for (const [called, start] of [...rivals, [ALONE, startAlone] as const]) {
+            const one = await start();
             started.push(one);
-            others.set(bare.called, await writingTo(() => Promise.resolve(one.url), clients));
+            others.set(called, await writingTo(() => Promise.resolve(one.url), clients));
           }
           const ours = await writingTo(async () => shop.url(await shop.untilLed()), clients);
-          const rows: Rates[] = [];
+          const rows: Result[] = [];
           for (const count of CLIENTS) rows.push(...(await inTurns(ours, others, count, rounds)));
           return rows;
         } finally {
@@ -72,7 +78,7 @@ async function inTurns(
   others: ReadonlyMap<string, Writing>,
   count: number,
   rounds: number,
-): Promise<readonly Rates[]> {
+): Promise<readonly Result[]> {
   const ours: Loaded[] = [];
   const rivals = Array.from(others, ([beside, write]) => ({ beside, write, loads: [] as Loaded[] }));
   for (let round = 0; round < rounds; round++)
@@ -80,15 +86,40 @@ async function inTurns(
       await untilQuiet();
       loads.push(await write(count));
     }
-  return rivals.map(({ beside, loads }) => ({
-    kind: 'rates',
-    what: `writes, ${count} client${count === 1 ? '' : 's'}`,
-    beside,
-    ...compared([ours, loads]),
-  }));
+  const what = `writes, ${count} client${count === 1 ? '' : 's'}`;
+  return [
+    ...rivals.map(({ beside, loads }): Result => ({
+      kind: 'rates',
+      what,
+      beside,
+      ...compared([ours, loads]),
+    })),
+    ...overEtcd(what, rivals),
+  ];
+}
+
+/** How far each of the others would get with the musts, which are multiples of etcd's rate; nothing without that. */
+function overEtcd(
+  what: string,
+  rivals: readonly Readonly<{ beside: string; loads: readonly Loaded[] }>[],
+): readonly Figure[] {
+  const etcd = rivals.find(({ beside }) => beside === 'etcd');
+  if (etcd === undefined) return [];
+  const rates = (loads: readonly Loaded[]) => loads.map(({ perSecond }) => perSecond);
+  return rivals
+    .filter((rival) => rival !== etcd)
+    .map(({ beside, loads }) => ({
+      ...{ kind: 'figure', what: `${what}: ${beside} ÷ etcd`, unit: '×', times: loads.length },
+      ours: ratioOf([rates(loads), rates(etcd.loads)]),
+    }));
 }
 
 type Started = Readonly<{ url: string; stop: () => Promise<void> }>;
+
+async function startAlone(): Promise<Started> {
+  const shop = await startShop({ workstations: 1 });
+  return { url: shop.url(1), stop: () => shop.stopAll() };
+}
 
 async function startBare(program: string, { isSecure, kind }: Bare): Promise<Started> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-floor-'));

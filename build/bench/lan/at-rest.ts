@@ -1,5 +1,6 @@
 /** What the workstations of a shop take while nothing happens in it. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { MUSTS } from '../musts.ts';
 import type { Figure } from '../part.ts';
 import { figureOf, spread } from '../spread.ts';
 import type { LanShop } from './lan-shop.ts';
@@ -21,12 +22,22 @@ export async function atRest(shop: LanShop, called: string): Promise<AtRest> {
   ]);
   const sent = led.map(({ sent, seconds }) => sent / 1_000 / seconds);
   const figures = [
-    figureOf(`${called}: the leader sends, at rest`, 'kB/s', sent, '25 kB/s'),
-    figureOf(`${called}: the leader’s share of a core, at rest`, '%', led.map(percentOf), '1 %'),
+    figureOf(`${called}: the leader sends, at rest`, 'kB/s', sent, MUSTS.sentAtRest),
+    figureOf(
+      `${called}: the leader’s share of a core, at rest`,
+      '%',
+      led.map(percentOf),
+      MUSTS.processorAtRest,
+    ),
   ];
   if (followed !== null)
     figures.push(
-      figureOf(`${called}: another one’s share of a core, at rest`, '%', followed.map(percentOf), '1 %'),
+      figureOf(
+        `${called}: another one’s share of a core, at rest`,
+        '%',
+        followed.map(percentOf),
+        MUSTS.processorAtRest,
+      ),
     );
   return { leader, share: spread(led.map(percentOf)).median / 100, figures };
 }

@@ -9,6 +9,7 @@ import { inTurns, type Turns } from '../in-turns.ts';
 import { onLan } from '../lan/on-lan.ts';
 import { compared, type Loaded, loaded } from '../loaded.ts';
 import { type Metrics, metricsOf } from '../metrics-of.ts';
+import { MUSTS } from '../musts.ts';
 import type { Part, Result } from '../part.ts';
 import { untilQuiet } from '../quiet.ts';
 import { figureOf } from '../spread.ts';
@@ -35,7 +36,8 @@ export const misfortune: Part = {
   },
 };
 
-function struck({ what, must, ms, strike }: Stroke, rounds: number): Promise<readonly Result[]> {
+function struck(stroke: Stroke, rounds: number): Promise<readonly Result[]> {
+  const { what, ms, strike } = stroke;
   const slow = new Set<number>();
   const env = (number: number): Readonly<Record<string, string>> =>
     slow.has(number) ? { NODE_OPTIONS: `--import ${SLOW_SYNC}`, PRINTRAFT_SYNC_MS: `${SYNC_MS}` } : {};
@@ -65,7 +67,7 @@ function struck({ what, must, ms, strike }: Stroke, rounds: number): Promise<rea
       if (url !== (await atLeader(shop)))
         return [{ kind: 'left out', what, why: 'another came to lead meanwhile' }];
       const alive = shop.numbers.filter((number) => shop.isRunning(number));
-      return told(what, must, loads, await Promise.all(alive.map((number) => metricsOf(shop.url(number)))));
+      return told(stroke, loads, await Promise.all(alive.map((number) => metricsOf(shop.url(number)))));
     }),
   );
 }
@@ -86,8 +88,7 @@ function losing(rounds: number): Promise<readonly Result[]> {
     };
     const loads = await inTurns(rounds, lossy, quiet);
     return told(
-      what,
-      undefined,
+      { what, must: MUSTS.asQuiet },
       loads,
       await Promise.all(shop.numbers.map((number) => shop.metrics(number))),
     );
@@ -100,14 +101,15 @@ async function load(clients: Clients, url: string, ms: number = LOAD.ms): Promis
 }
 
 function told(
-  what: string,
-  must: string | undefined,
+  { what, must, mustPerSecond }: Pick<Stroke, 'what' | 'must' | 'mustPerSecond'>,
   loads: Turns<Loaded>,
   metrics: readonly Metrics[],
 ): readonly Result[] {
   const memory = metrics.map(({ residentBytes }) => residentBytes / 2 ** 20);
+  const rates = loads[0].map(({ perSecond }) => perSecond);
   return [
     { kind: 'rates', what, beside: 'quiet', ...compared(loads), ...(must === undefined ? {} : { must }) },
+    ...(mustPerSecond === undefined ? [] : [figureOf(`writes: ${what}`, '/s', rates, mustPerSecond)]),
     figureOf(`memory afterwards: ${what}`, 'MB', memory),
   ];
 }

@@ -4,14 +4,17 @@ import { recordsOf } from '../../../electron/in-directory.ts';
 import { fill, mountUntil } from '../../../electron/testing/disks.ts';
 import type { ShopProcesses } from '../../../electron/testing/shop-processes.ts';
 import { starve } from '../../../electron/testing/starve.ts';
+import { MUSTS } from '../musts.ts';
+import type { Must } from '../part.ts';
 
 /** Who writes while it happens. */
 export const CLIENTS = 64;
 
 export type Stroke = Readonly<{
   what: string;
-  /** What writing must come to, in words. */
-  must?: string;
+  /** What writing must come to: as a multiple of a quiet shop's, or a second. */
+  must?: Must;
+  mustPerSecond?: Must;
   /** How long each load takes where a short one would be over before anything has piled up. */
   ms?: number;
   /** Needs a file system of its own. */
@@ -21,7 +24,6 @@ export type Stroke = Readonly<{
 }>;
 
 const nothing = () => undefined;
-const AS_QUIET = 'as quiet';
 export const SYNC_MS = 50;
 /** The log with what the clients write, and its reserve. */
 const DISK_MIB = 64;
@@ -33,12 +35,12 @@ export const STROKES: readonly Stroke[] = [
   { what: 'nothing goes wrong', strike: () => Promise.resolve(nothing) },
   {
     what: `each fsync of one follower takes ${SYNC_MS} ms`,
-    must: AS_QUIET,
+    must: MUSTS.asQuiet,
     strike: (shop, followers, slow) => slowDown(shop, followers.slice(0, 1), slow),
   },
   {
     what: `each fsync of who leads takes ${SYNC_MS} ms`,
-    must: AS_QUIET,
+    must: MUSTS.asQuiet,
     strike: async (shop, [one = 1], slow) => {
       await slowDown(shop, [one], slow);
       await untilLedBy(shop, one);
@@ -48,18 +50,18 @@ export const STROKES: readonly Stroke[] = [
   {
     what: `each fsync of a majority takes ${SYNC_MS} ms`,
     // Whoever comes in behind a sync waits for it and for the next.
-    must: `${(CLIENTS * 1_000) / (2 * SYNC_MS)}/s`,
+    mustPerSecond: { atLeast: (CLIENTS * 1_000) / (2 * SYNC_MS) },
     strike: slowDown,
   },
   {
     what: 'one follower has a tenth of its processor',
     ms: 12_000,
-    must: AS_QUIET,
+    must: MUSTS.asQuiet,
     strike: (shop, [one = 1]) => Promise.resolve(starve(shop, one, AWAKE_MS, ASLEEP_MS)),
   },
   {
     what: 'the disk of one follower is full',
-    must: AS_QUIET,
+    must: MUSTS.asQuiet,
     mounts: true,
     strike: async (shop, [one = 1]) => {
       await shop.kill(one);
