@@ -2,19 +2,23 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LanShop } from './lan/lan-shop.ts';
 import { onLan } from './lan/on-lan.ts';
-import type { Figure, Part } from './part.ts';
-import { spread } from './spread.ts';
+import { MUSTS } from './musts.ts';
+import type { Figure, Must, Part } from './part.ts';
+import { figureOf, spread } from './spread.ts';
 import { followerOf } from './with-clients.ts';
 
 /** Shares of the packets. */
-const LOSSES = [0.02, 0.1] as const;
+const LOSSES = [
+  { share: 0.02, must: MUSTS.calm },
+  { share: 0.1, must: undefined },
+] as const;
 const LOSING_MS = 10_000;
 /** Who is not heard, nor hears anybody, and for how long. */
 const SILENCES = [
-  { who: 'a follower', ms: 1_500 },
-  { who: 'the leader', ms: 100 },
-  { who: 'the leader', ms: 200 },
-  { who: 'the leader', ms: 300 },
+  { who: 'a follower', ms: 1_500, must: MUSTS.calm },
+  { who: 'the leader', ms: 100, must: MUSTS.calm },
+  { who: 'the leader', ms: 200, must: undefined },
+  { who: 'the leader', ms: 300, must: undefined },
 ] as const;
 /** Longer than any election timeout: what comes of it has come. */
 const AFTERWARDS_MS = 1_500;
@@ -26,24 +30,25 @@ export const calm: Part = {
   measure: ({ rounds }) =>
     onLan('elections that a bad network causes', 3, async (shop) => {
       const figures: Figure[] = [];
-      const count = async (what: string, disturb: () => Promise<void>) => {
+      const count = async (what: string, must: Must | undefined, disturb: () => Promise<void>) => {
         const sample: number[] = [];
         for (let round = 0; round < rounds; round++) sample.push(await elections(shop, disturb));
-        figures.push({ kind: 'figure', what, unit: '', times: rounds, ours: spread(sample) });
+        figures.push(figureOf(what, '', sample, must));
       };
-      for (const share of LOSSES)
+      for (const { share, must } of LOSSES)
         await count(
           `elections in ${LOSING_MS / 1_000} s with ${share * 100} % of the packets lost`,
+          must,
           async () => {
             const restore = shop.lose(share);
             await pause(LOSING_MS);
             restore();
           },
         );
-      for (const { who, ms } of SILENCES) {
+      for (const { who, ms, must } of SILENCES) {
         const lasted: number[] = [];
         const what = `${who} out of reach for ${ms.toLocaleString('en')} ms or more`;
-        await count(`elections with ${what}`, async () => {
+        await count(`elections with ${what}`, must, async () => {
           const leader = await shop.untilLed();
           const other = followerOf(shop, leader);
           const one = who === 'the leader' ? leader : other;

@@ -109,8 +109,10 @@ async function during(
 
 function told(when: string, laps: readonly Lap[]): readonly Figure[] {
   const each = (what: keyof Lap) => laps.map((one) => one[what]);
+  // Two that follow are not to hide one that leads.
+  const worstP99 = Math.max(...each('p99Ms'));
   return [
-    figureOf(`delay of the event loop ${when}: p99`, 'ms', each('p99Ms'), MUSTS.delay),
+    figureOf(`delay of the event loop ${when}: p99`, 'ms', [worstP99], MUSTS.delay),
     figureOf(`delay of the event loop ${when}: longest`, 'ms', each('longestMs')),
     figureOf(`longest slice ${when}: processor time`, 'ms', each('sliceMs'), MUSTS.slice),
   ];

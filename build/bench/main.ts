@@ -78,5 +78,7 @@ async function bench({ parts, asked, json }: Options): Promise<void> {
   }
   const judged = results.map((result) => ({ ...result, verdict: verdictOf(result) }));
   say(json ? JSON.stringify({ machine, results: judged }, null, 2) : `\n${summary(results)}`);
-  if (parts.length < PARTS.length) remark('\nThere are more parts: npm run bench -- --help');
+  const others = PARTS.filter((part) => !parts.includes(part)).map(({ name }) => name);
+  if (others.length > 0)
+    remark(`\nNot run, and so not judged: ${others.join(', ')} (npm run bench -- --help).`);
 }

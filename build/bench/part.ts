@@ -2,8 +2,12 @@
 
 export type Spread = Readonly<{ median: number; least: number; most: number }>;
 
-/** Bounds for the median of a figure, in its unit; `worst` is one for the largest value. */
-export type Must = Readonly<{ atLeast?: number; atMost?: number; worst?: number }>;
+/** Bounds in the unit of a figure: for its median, and for its largest value. `times`: with fewer measurements it can only be missed. */
+export type Must = Readonly<{
+  median?: Readonly<{ atLeast?: number; atMost?: number }>;
+  worst?: number;
+  times?: number;
+}>;
 
 /**
  * Rates in operations a second, times in ms, each over the rounds. `refused` were certainly not done; of those

@@ -15,9 +15,24 @@ const [EARLY, LATE] = [COMPARED, MINUTES - COMPARED];
 const LOAD = { operation: 'mixed', clients: 16, everyMs: 100, warmUpMs: 0, ms: 60_000 } as const;
 
 const LOOKED_AT = [
-  { what: 'memory', unit: 'MB', of: ({ residentBytes }: Metrics) => residentBytes / 2 ** 20 },
-  { what: 'open files and sockets', unit: '', of: ({ openFiles }: Metrics) => openFiles },
-  { what: 'active handles', unit: '', of: ({ activeResources }: Metrics) => activeResources },
+  {
+    what: 'memory',
+    unit: 'MB',
+    of: ({ residentBytes }: Metrics) => residentBytes / 2 ** 20,
+    must: MUSTS.memoryGrowth,
+  },
+  {
+    what: 'open files and sockets',
+    unit: '',
+    of: ({ openFiles }: Metrics) => openFiles,
+    must: MUSTS.countGrowth,
+  },
+  {
+    what: 'active handles',
+    unit: '',
+    of: ({ activeResources }: Metrics) => activeResources,
+    must: MUSTS.countGrowth,
+  },
 ] as const;
 
 export const soak: Part = {
@@ -36,20 +51,20 @@ async function hour(shop: ShopProcesses, clients: Clients): Promise<readonly Fig
     await clients.order({ kind: 'load', url, run: `soak-${minute}`, ...LOAD });
     minutes.push(await Promise.all(shop.numbers.map((number) => metricsOf(shop.url(number)))));
   }
-  return LOOKED_AT.flatMap(({ what, unit, of }) => {
-    /** For each workstation, what it had in each of the minutes from that one on. */
-    const from = (minute: number) =>
-      shop.numbers.map((_, n) =>
-        minutes.slice(minute, minute + COMPARED).flatMap((all) => all.map(of)[n] ?? []),
-      );
+  return LOOKED_AT.flatMap(({ what, unit, of, must }) => {
+    const from = (minute: number) => minutes.slice(minute, minute + COMPARED).map((all) => all.map(of));
     const [early, late] = [from(EARLY), from(LATE)];
-    const growth = late.map((sample, n) => spread(sample).median / spread(early[n] ?? []).median);
+    const growth = shop.numbers.map((_, n) => medianOf(late, n) - medianOf(early, n));
     return [
       figureOf(`${what}, ${called(EARLY)}`, unit, early.flat()),
       figureOf(`${what}, ${called(LATE)}`, unit, late.flat()),
-      figureOf(`${what}, ${called(LATE)} ÷ ${called(EARLY)}`, '×', growth, MUSTS.noGrowth),
+      figureOf(`${what}: what each workstation gained in between`, unit, growth, must),
     ];
   });
 }
+
+/** @param minutes a row for each, with a column for each workstation */
+const medianOf = (minutes: readonly (readonly number[])[], column: number) =>
+  spread(minutes.map((row) => row[column] ?? Number.NaN)).median;
 
 const called = (from: number) => `minutes ${from + 1} to ${from + COMPARED}`;

@@ -3,7 +3,7 @@ import type { Operation } from './client/operations.ts';
 import { withEtcd } from './etcd/etcd.ts';
 import { compared, type Loaded, loaded, sideOf } from './loaded.ts';
 import { MUSTS } from './musts.ts';
-import type { Figure, Must, Part, Rates } from './part.ts';
+import type { Must, Part, Rates, Result } from './part.ts';
 import { untilQuiet } from './quiet.ts';
 import { figureOf } from './spread.ts';
 import { warmUp } from './warm-up.ts';
@@ -71,7 +71,7 @@ export const throughput: Part = {
         }
         return rows.flatMap(({ load, ours, theirs }) => [
           resultOf(load, ours, theirs),
-          ...(load.mustP99 === undefined || etcd === null ? [] : [p99Of(load, ours, theirs)]),
+          ...(load.mustP99 === undefined ? [] : [p99Of(load, ours, theirs)]),
         ]);
       }),
     ),
@@ -80,9 +80,11 @@ export const throughput: Part = {
 const called = ({ operation, clients, atFollower }: Load) =>
   `${NAMES[operation]}${atFollower ? ' at a follower' : ''}, ${clients} client${clients === 1 ? '' : 's'}`;
 
-function p99Of(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]): Figure {
+function p99Of(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]): Result {
+  const what = `${called(load)}: p99 ÷ etcd’s`;
+  if (theirs.length === 0) return { kind: 'left out', what, why: 'that takes --against-etcd' };
   const ratios = ours.map(({ p99 }, round) => p99 / (theirs[round]?.p99 ?? Number.NaN));
-  return figureOf(`${called(load)}: p99 ÷ etcd’s`, '×', ratios, load.mustP99);
+  return figureOf(what, '×', ratios, load.mustP99);
 }
 
 function resultOf(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]): Rates {
@@ -91,7 +93,7 @@ function resultOf(load: Load, ours: readonly Loaded[], theirs: readonly Loaded[]
     kind: 'rates',
     what: called(load),
     ...(theirs.length === 0 ? { ours: sideOf(ours) } : compared([ours, theirs])),
-    ...(must === undefined ? {} : { must: { atLeast: must } }),
+    ...(must === undefined ? {} : { must: { median: { atLeast: must } } }),
     ...(aim === undefined ? {} : { aim }),
   };
 }

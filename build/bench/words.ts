@@ -70,13 +70,14 @@ function amount(value: number, unit: Figure['unit']): string {
 const amounts = ({ median, least, most }: Spread, unit: Figure['unit']) =>
   `${amount(median, unit)} (${amount(least, unit)}–${amount(most, unit)})`;
 
-function bounds({ atLeast, atMost, worst }: Must, unit: Figure['unit']): string {
-  const [least, most, ofWorst] = [atLeast, atMost, worst].map((bound) =>
-    bound === undefined ? undefined : amount(bound, unit),
-  );
-  const ofMedian =
-    least && most ? `${least} to ${most}` : least ? `at least ${least}` : most && `at most ${most}`;
-  return [ofMedian && `median ${ofMedian}`, ofWorst && `at worst ${ofWorst}`].filter(Boolean).join(', ');
+function bounds({ median = {}, worst, times }: Must, unit: Figure['unit']): string {
+  const bound = (words: string, value?: number) =>
+    value === undefined ? [] : [`${words} ${amount(value, unit)}`];
+  return [
+    ...bound('median ≥', median.atLeast),
+    ...bound('median ≤', median.atMost),
+    ...bound(times === undefined ? 'worst ≤' : `worst of ${times} ≤`, worst),
+  ].join(', ');
 }
 
 /** The cells of its must and of its verdict. */
@@ -102,7 +103,7 @@ function cells(rates: Rates): readonly string[] {
     what,
     rate(ours.perSecond) + failures(ours),
     latencies(ours),
-    theirs === undefined ? '' : rate(theirs.perSecond),
+    theirs === undefined ? '' : rate(theirs.perSecond) + failures(theirs),
     theirs === undefined ? '' : latencies(theirs),
     ratio === undefined ? '' : `${share(ratio.median)} (${ratio.least.toFixed(2)}–${ratio.most.toFixed(2)})`,
     aim === undefined ? '' : share(aim),

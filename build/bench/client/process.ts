@@ -117,6 +117,10 @@ async function list({
   return { latencies: Float64Array.from(latencies), seconds: ms / 1_000, refused, unanswered };
 }
 
+/** By a rule of the shop: it is in the log, but has changed nothing, and cost less than a change. */
+const isRefusal = (answer: unknown) =>
+  typeof answer === 'object' && answer !== null && 'ok' in answer && answer.ok === false;
+
 /** Runs on from one load to the next: asked for again, the same changes would change nothing. */
 let next = 0;
 
@@ -147,7 +151,7 @@ async function load({
     for (let now = performance.now(); now < end && next < last;) {
       const asked = nth(operation, next++, run);
       const fate = await line.ask(asked.request, asked.params).then(
-        () => 'done' as const,
+        (answer) => (isRefusal(answer) ? 'refused' : 'done'),
         (cause: unknown) => (cause instanceof NotDone && cause.isCertain ? 'refused' : 'unanswered'),
       );
       const answered = performance.now();

@@ -17,7 +17,8 @@ import { warmUp } from '../warm-up.ts';
 import { withClients } from '../with-clients.ts';
 
 const CLIENTS = [1, 16, 64, 256] as const;
-const LOAD = { warmUpMs: 500, ms: 2_000, operation: 'write' } as const;
+/** A workstation rests for most of a minute between its turns, in which V8 gives up what it compiled (`electron/shrinking.ts`). */
+const LOAD = { warmUpMs: 3_000, ms: 2_000, operation: 'write' } as const;
 
 type Bare = Readonly<{ called: string; isSecure: boolean; kind: 'bare' | 'least' | 'rules' }>;
 const BARE: readonly Bare[] = [
@@ -37,7 +38,7 @@ type Writing = (clients: number) => Promise<Loaded>;
 
 export const floor: Part = {
   name: 'floor',
-  minutes: 9,
+  minutes: 12,
   onlyByName: true,
   measure: ({ rounds, againstEtcd }) =>
     withBundled('build/bench/floor/node.ts', (program) =>
@@ -109,7 +110,10 @@ function overEtcd(
   return rivals
     .filter((rival) => rival !== etcd)
     .map(({ beside, loads }) => ({
-      ...{ kind: 'figure', what: `${what}: ${beside} ÷ etcd`, unit: '×', times: loads.length },
+      kind: 'figure',
+      what: `${what}: ${beside} ÷ etcd`,
+      unit: '×',
+      times: loads.length,
       ours: ratioOf([rates(loads), rates(etcd.loads)]),
     }));
 }

@@ -50,7 +50,7 @@ export const STROKES: readonly Stroke[] = [
   {
     what: `each fsync of a majority takes ${SYNC_MS} ms`,
     // Whoever comes in behind a sync waits for it and for the next.
-    mustPerSecond: { atLeast: (CLIENTS * 1_000) / (2 * SYNC_MS) },
+    mustPerSecond: { median: { atLeast: (CLIENTS * 1_000) / (2 * SYNC_MS) } },
     strike: slowDown,
   },
   {
