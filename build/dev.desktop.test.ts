@@ -1,8 +1,8 @@
 /** `npm run dev` on a copy of the project, whose sources are edited while the real app runs. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { pageOf } from '../electron/desktop/testing/app-page.ts';
 import { Npm, openElectron, ownPlace, untilGone } from '../electron/launch/testing/npm.ts';
 import { copyProject } from '../electron/launch/testing/working-copy.ts';
@@ -78,10 +78,15 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     await npm.said(/^ELECTRON_OVERRIDE_DIST_PATH names .*, so PrintRaft runs without a window\.$/m, BUILT_MS);
     await npm.said(/Ctrl-C stops it/);
     const html = async () => (await fetch(`http://127.0.0.1:${http}/`)).text();
-    expect(await html()).not.toContain('<meta name="changed"');
+    const before = await html();
+    expect(before).not.toContain('<meta name="changed"');
+    const beingRead = await open(join(copy.root, 'dist/renderer/index.html'));
+    onTestFinished(() => beingRead.close());
     await copy.edit('renderer/index.html', '</head>', '<meta name="changed" /></head>');
     const isChanged = async () => (await html()).includes('<meta name="changed"');
     await until('the changed page', isChanged, BUILT_MS);
+    // Replaced, not written over: nobody can have got half of it.
+    expect(await beingRead.readFile('utf8')).toBe(before);
 
     await copy.edit(SENTENCES, OPEN, OPEN.replace('is open', 'lies open'));
     await until('another workstation', () => npm.times(/Ctrl-C stops it/) === 2, BUILT_MS);

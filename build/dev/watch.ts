@@ -10,10 +10,10 @@ import preload from '../vite.preload.ts';
 import renderer from '../vite.renderer.ts';
 import { TOOLS } from '../vite.tools.ts';
 import type { BuildEvent, Part } from './progress.ts';
+import { publishing } from './publish.ts';
 
 /** In one go: here a quick build counts for more than a quick workstation. */
 const node = forNode({ ...WORKSTATION, ...TOOLS }, false);
-const CONFIGURATIONS: Readonly<Record<Part, UserConfig>> = { node, main, preload, renderer };
 
 /**
  * Starts all builds; each tells how it goes, again and again. Errors in the sources are printed by the
@@ -21,12 +21,19 @@ const CONFIGURATIONS: Readonly<Record<Part, UserConfig>> = { node, main, preload
  * @param root the project's folder
  */
 export async function watchAll(root: string, heard: (part: Part, event: BuildEvent) => void): Promise<void> {
+  const dist = (folder: string) => join(root, 'dist', folder);
+  const configurations: Readonly<Record<Part, UserConfig>> = {
+    node,
+    main,
+    preload,
+    renderer: mergeConfig(renderer, publishing(dist('renderer-next'), dist('renderer'))),
+  };
   // Emptied once: an app that runs goes on reading what it was built with.
   await Promise.all(
-    ['node', 'renderer'].map((folder) => rm(join(root, 'dist', folder), { recursive: true, force: true })),
+    ['node', 'renderer', 'renderer-next'].map((folder) => rm(dist(folder), { recursive: true, force: true })),
   );
   const id = buildId(root);
-  for (const [part, configuration] of Object.entries(CONFIGURATIONS) as [Part, UserConfig][]) {
+  for (const [part, configuration] of Object.entries(configurations) as [Part, UserConfig][]) {
     await watchPart(configuration, id, (event) => heard(part, event));
   }
 }

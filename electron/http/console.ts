@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyReply } from 'fastify';
+import { readTextFile } from '../storage/files.ts';
 import { breakOffUnread } from './long-answers.ts';
 
 /** Serves `directory`; where there is no console in it, `/` says how to make one. */
@@ -24,6 +25,9 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
     breakOffUnread(reply.raw);
     done();
   });
+  for (const path of ['/', '/index.html']) {
+    files.get(path, (_request, reply) => sendPage(reply, join(directory, 'index.html')));
+  }
   await files.register(fastifyStatic, {
     root: directory,
     cacheControl: false,
@@ -34,4 +38,15 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
       response.setHeader('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
     },
   });
+}
+
+/**
+ * A build replaces the page under its name, and with another length. @fastify/static asks for a file's length and
+ * opens it afterwards, so it would cut the new page short, or promise more than there is.
+ */
+async function sendPage(reply: FastifyReply, file: string): Promise<FastifyReply> {
+  const page = await readTextFile(file);
+  if (page === null) reply.callNotFound();
+  else reply.type('text/html; charset=utf-8').header('cache-control', 'no-cache').send(page);
+  return reply;
 }

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage, type ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -141,6 +141,38 @@ describe('the console', () => {
     // The files do not hide the calls.
     expect((await call(served, 'GET', '/api/v1/jobs')).body).toEqual([]);
     expect((await call(served, 'GET', '/peers')).status).toBe(200);
+  });
+
+  it.each(['/', '/index.html'])('at %s is one whole page, however often that is replaced', async (path) => {
+    const directory = mkdtempSync(join(tmpdir(), 'console-'));
+    cleanups.push(() => rmSync(directory, { recursive: true }));
+    let length = 0;
+    const replace = () => {
+      writeFileSync(join(directory, 'next'), `<html>${' '.repeat(length++)}</html>`);
+      renameSync(join(directory, 'next'), join(directory, 'index.html'));
+    };
+    replace();
+    const served = await serve(directory);
+
+    // In every turn, and so between any two things that the server asks of the disk.
+    let turn = setImmediate(function again() {
+      replace();
+      turn = setImmediate(again);
+    });
+    cleanups.unshift(() => clearImmediate(turn));
+    for (let n = 0; n < 20; n++) {
+      const page = await call(served, 'GET', path);
+      expect(page.body).toMatch(/^<html> *<\/html>$/);
+      expect(page.headers.get('content-type')).toBe('text/html; charset=utf-8');
+    }
+  });
+
+  it('is not found while a build has taken it away', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'console-'));
+    writeFileSync(join(directory, 'index.html'), '<!doctype html>');
+    const served = await serve(directory);
+    rmSync(directory, { recursive: true });
+    expect((await call(served, 'GET', '/')).status).toBe(404);
   });
 
   it('is broken off for who reads no more of it', async () => {
