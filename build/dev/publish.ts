@@ -2,6 +2,7 @@
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { UserConfig } from 'vite';
+import { retryWhileHeld } from '../../electron/storage/held.ts';
 
 /**
  * Has a build write into `aside`, and then moves each file whole to `served`: pages last, since they name the others.
@@ -16,7 +17,7 @@ export function publishing(aside: string, served: string): UserConfig {
       .sort((a, b) => Number(a.endsWith('.html')) - Number(b.endsWith('.html')));
     for (const file of files) {
       await mkdir(dirname(join(served, file)), { recursive: true });
-      await rename(join(aside, file), join(served, file));
+      await retryWhileHeld(() => rename(join(aside, file), join(served, file)));
     }
   };
   return { build: { outDir: aside }, plugins: [{ name: 'publish', writeBundle }] };

@@ -11,10 +11,10 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import Datastore from 'nedb-promises';
 import { escapeLineEnds } from './document.ts';
 import { errorCode, StorageError } from './errors.ts';
+import { retryWhileHeld } from './held.ts';
 import { fsyncDirectory } from './files.ts';
 
 /**
@@ -69,23 +69,19 @@ function toLoadError(path: string, cause: unknown): unknown {
   return new StorageError(trouble('logNotKept', { path }), { cause });
 }
 
-/** On Windows a virus scanner may hold the file open for a moment, and loading renames over it. */
+/** Loading renames over the file. */
 async function load(path: string): Promise<void> {
-  for (let attempt = 1; ; attempt += 1) {
-    const store = Datastore.create({
+  const loadAnew = () =>
+    Datastore.create({
       filename: path,
       // Not one bad line is tolerated: the scan before this found none.
       corruptAlertThreshold: 0,
       afterSerialization: escapeLineEnds,
       beforeDeserialization: (line) => line,
-    });
-    try {
-      await store.load();
-      return;
-    } catch (error) {
-      const held = process.platform === 'win32' && ['EPERM', 'EBUSY', 'EACCES'].includes(errorCode(error));
-      if (!held || attempt === 10) throw toLoadError(path, error);
-      await pause(attempt * 20);
-    }
+    }).load();
+  try {
+    await retryWhileHeld(loadAnew);
+  } catch (error) {
+    throw toLoadError(path, error);
   }
 }

@@ -1,0 +1,23 @@
+import { describe, expect, it, vi } from 'vitest';
+import { retryWhileHeld } from './held.ts';
+
+const failure = (code: string) => Object.assign(new Error(code), { code });
+
+describe('replacing a file', () => {
+  it('waits on Windows until it is let go', async () => {
+    const replace = vi.fn<() => Promise<void>>().mockResolvedValue();
+    replace.mockRejectedValueOnce(failure('EPERM')).mockRejectedValueOnce(failure('EBUSY'));
+    await retryWhileHeld(replace, 'win32');
+    expect(replace).toHaveBeenCalledTimes(3);
+  });
+
+  it.each([
+    ['win32', 'EPERM', 10],
+    ['win32', 'ENOSPC', 1],
+    ['linux', 'EPERM', 1],
+  ] as const)('fails on %s with %s at attempt %i', async (platform, code, attempts) => {
+    const replace = vi.fn<() => Promise<void>>().mockRejectedValue(failure(code));
+    await expect(retryWhileHeld(replace, platform)).rejects.toMatchObject({ code });
+    expect(replace).toHaveBeenCalledTimes(attempts);
+  });
+});
