@@ -4,7 +4,7 @@ import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { pageOf } from '../electron/desktop/testing/app-page.ts';
-import { Npm, openElectron, ownPlace, untilGone } from '../electron/launch/testing/npm.ts';
+import { killIfThere, Npm, openElectron, ownPlace, untilGone } from '../electron/launch/testing/npm.ts';
 import { copyProject } from '../electron/launch/testing/working-copy.ts';
 import { untilAdded } from '../electron/testing/add-printer.ts';
 import { until } from '../electron/testing/until.ts';
@@ -91,7 +91,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     await copy.edit(SENTENCES, OPEN, OPEN.replace('is open', 'lies open'));
     await until('another workstation', () => npm.times(/Ctrl-C stops it/) === 2, BUILT_MS);
     const family = npm.family();
-    for (const pid of family) process.kill(pid, 'SIGINT');
+    for (const pid of family) killIfThere(pid, 'SIGINT');
     expect(await npm.ended).toEqual({ code: 0, signal: null });
     await untilGone(family);
   });

@@ -6,7 +6,7 @@ import { pageOf } from '../desktop/testing/app-page.ts';
 import { closeWindow, isShown } from '../desktop/testing/main-process.ts';
 import { untilAdded } from '../testing/add-printer.ts';
 import { until } from '../testing/until.ts';
-import { isRunning, Npm, openElectron, ownPlace, ROOT, untilGone } from './testing/npm.ts';
+import { killIfThere, Npm, openElectron, ownPlace, ROOT, untilGone } from './testing/npm.ts';
 
 /** With the build that the suite has made. */
 const start = (electron: string, flags: readonly string[]) =>
@@ -60,7 +60,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     const npm = start(await openElectron(), flags);
     await npm.said(/PrintRaft is open in its window/);
     const family = npm.family();
-    for (const pid of family.filter(isRunning)) process.kill(pid, 'SIGINT');
+    for (const pid of family) killIfThere(pid, 'SIGINT');
     expect(await npm.ended).toEqual({ code: 0, signal: null });
     await untilGone(family);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);

@@ -96,9 +96,10 @@ function parentOf(pid: string): number {
   }
 }
 
-function killIfThere(pid: number): void {
+/** Signals a process that may have ended meanwhile, as one does whose parent was signalled first. */
+export function killIfThere(pid: number, signal: NodeJS.Signals = 'SIGKILL'): void {
   try {
-    process.kill(pid, 'SIGKILL');
+    process.kill(pid, signal);
   } catch {
     // Gone already.
   }
