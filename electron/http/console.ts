@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import { readTextFile } from '../storage/files.ts';
+import { CONSOLE_PATHS } from './guard.ts';
 import { breakOffUnread } from './long-answers.ts';
 
 /** Serves `directory`; where there is no console in it, `/` says how to make one. */
@@ -25,7 +26,7 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
     breakOffUnread(reply.raw);
     done();
   });
-  for (const path of ['/', '/index.html']) {
+  for (const path of CONSOLE_PATHS) {
     files.get(path, (_request, reply) => sendPage(reply, join(directory, 'index.html')));
   }
   await files.register(fastifyStatic, {

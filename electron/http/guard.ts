@@ -31,14 +31,14 @@ export type Site = Readonly<{
   documents: ReadonlySet<string>;
 }>;
 
-const CONSOLE = ['/', '/index.html'] as const;
+export const CONSOLE_PATHS = ['/', '/index.html'] as const;
 
 /** The server on this machine's loopback. */
 export function loopbackSite(port: number): Site {
   return {
     scheme: 'http',
     hosts: LOOPBACK_NAMES.map((name) => `${name}:${port}`),
-    documents: new Set(CONSOLE),
+    documents: new Set(CONSOLE_PATHS),
   };
 }
 

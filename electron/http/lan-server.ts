@@ -14,7 +14,7 @@ import { createAttempts } from './attempts.ts';
 import { registerConsole } from './console.ts';
 import { isOpenToAll, PAGE_PATH, registerDevicePage, sendPage } from './device-page.ts';
 import type { Devices } from './devices.ts';
-import { claimOf, refusalOf, type Site } from './guard.ts';
+import { CONSOLE_PATHS, claimOf, refusalOf, type Site } from './guard.ts';
 import { securityHeaders } from './headers.ts';
 import { type CertificateSource, fingerprintOf, type LanCertificate } from './lan-certificate.ts';
 import { machineNames, type MachineNames } from './machine-names.ts';
@@ -163,7 +163,7 @@ function siteOf({ socket }: IncomingMessage, { names }: MachineNames, port: numb
   return {
     scheme: 'https',
     hosts: hosts.flatMap((host) => [`${host}:${port}`, ...(port === HTTPS_PORT ? [host] : [])]),
-    documents: new Set(['/', '/index.html', PAGE_PATH]),
+    documents: new Set([...CONSOLE_PATHS, PAGE_PATH]),
   };
 }
 
