@@ -10,11 +10,6 @@ const started = [
   'build/package/hooks.mjs',
   'build/icon-sheet.ts',
   // Processes of their own, by path.
-  'build/bench/client/process.ts',
-  'build/bench/floor/node.ts',
-  'build/bench/stopwatch.cjs',
-  'build/measure/desktop/main.ts',
-  'build/measure/large/state-run.ts',
   'build/mutants/hunter.ts',
   'build/shots/ahead.mjs',
 ];

@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { ConsoleLine } from '../build/bench/client/console-line.ts';
-import { valuesOf } from '../build/bench/metrics-of.ts';
 import { WINDOW } from './replica/sessions.ts';
 import { type Answer, ask, askOn, askOver } from './testing/load/asker.ts';
+import { ConsoleLine } from './testing/load/console-line.ts';
+import { fetchMetrics } from './testing/metrics.ts';
 import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
 
@@ -47,7 +47,7 @@ let oneTooMany: IncomingMessage;
 let upToDate: Answer;
 
 async function load(): Promise<{ changes: number; memory: number }> {
-  const valueOf = await valuesOf(url);
+  const valueOf = await fetchMetrics(url);
   return {
     changes: valueOf('printraft_queue_depth{queue="answer"}'),
     memory: valueOf('process_resident_memory_bytes'),
@@ -131,7 +131,7 @@ describe('a workstation of which too much is asked', () => {
   });
 
   it('counts each change that it did not answer', async () => {
-    const valueOf = await valuesOf(url);
+    const valueOf = await fetchMetrics(url);
     const inDoubt =
       [...answers.values()].filter(({ status }) => status === 504).length +
       [...told.values()].filter((error) => error.startsWith('unknownOutcome')).length;

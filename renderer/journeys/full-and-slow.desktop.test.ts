@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { layRecords } from '../../build/measure/large/lay.ts';
-import { buildMachine, foundingOf } from '../../build/measure/large/machine.ts';
+import { layRecords } from '../../electron/testing/large-shop/lay.ts';
+import { buildMachine, foundingOf } from '../../electron/testing/large-shop/machine.ts';
 import { readClusterFile } from '../../electron/cluster-file.ts';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import { starve } from '../../electron/testing/starve.ts';
@@ -35,7 +35,7 @@ const [AWAKE_MS, ASLEEP_MS] = [20, 40];
 async function layHistory(shop: ShopProcesses): Promise<void> {
   const cluster = await readClusterFile(join(shop.root, 'cluster.json'));
   const places = shop.numbers.map((number) => ({ node: shop.id(number), directory: shop.directory(number) }));
-  await layRecords(await buildMachine(foundingOf(cluster)), cluster, places, () => Promise.resolve());
+  await layRecords(await buildMachine(foundingOf(cluster)), cluster, places);
 }
 
 const journey = startJourney([], { prepare: layHistory });

@@ -120,25 +120,6 @@ export class Host {
     if (cable !== undefined) ip('-n', cable.into.namespace, 'link', 'set', cable.port, ...setting);
   }
 
-  /** The switch passes it so many Mbit/s at most, until the returned function is called. */
-  throttle(megabits: number, name = 'eth0'): () => void {
-    const cable = this.#cables.get(name);
-    if (cable === undefined) throw new RangeError(`${name} is not plugged in.`);
-    const qdisc = (verb: string, ...rest: readonly string[]) =>
-      void execFileSync('tc', [
-        '-n',
-        cable.into.namespace,
-        'qdisc',
-        verb,
-        'dev',
-        cable.port,
-        'root',
-        ...rest,
-      ]);
-    qdisc('add', 'tbf', 'rate', `${megabits}mbit`, 'burst', '16k', 'latency', '100ms');
-    return () => qdisc('del');
-  }
-
   /** Takes the interface out, cable and all. */
   unplug(name = 'eth0'): void {
     ip('-n', this.namespace, 'link', 'del', name);

@@ -1,6 +1,6 @@
 /** Clients that want a printer each, or many, and are told what came of it. Made twice, there would be two of its model. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ConsoleLine } from '../../../build/bench/client/console-line.ts';
+import type { ConsoleLine } from './console-line.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 
 export type Answer = Readonly<{ status: number; retryAfter: string | null }>;

@@ -2,7 +2,7 @@
 import type { Writable } from 'node:stream';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import { inOneWrite } from '../../../electron/http/one-write.ts';
+import { inOneWrite } from '../../http/one-write.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 
 const Reply = z.compile(
@@ -63,7 +63,6 @@ export class ConsoleLine {
     return new Promise((resolve, reject) => {
       const id = this.#next++;
       this.#waiting.set(id, { resolve, reject });
-      // As gRPC does for etcd's clients.
       inOneWrite(this.#stream);
       this.#socket.send(JSON.stringify({ id, request, params }));
     });

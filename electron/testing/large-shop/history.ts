@@ -4,13 +4,10 @@
  */
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 
-export const PRINTERS = 200;
-export const SPOOLS = 5_000;
+const PRINTERS = 200;
+const SPOOLS = 5_000;
 export const FINISHED = 100_000;
-export const QUEUED = 1_000;
-
-/** In the archive for longest. */
-export const OLDEST_JOB = 'J0';
+const QUEUED = 1_000;
 
 const SLOTS = 5;
 const MATERIALS = ['PLA', 'PETG', 'ABS', 'ASA', 'TPU'];

@@ -1,10 +1,10 @@
 /** The state of a node that has applied the whole history, entry by entry. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import type { ClusterFile } from '../../../electron/cluster-file.ts';
-import { encodeEnvelope, type Founding, type Proposal } from '../../../electron/replica/envelope.ts';
-import { Machine } from '../../../electron/replica/machine.ts';
-import { configurationOf } from '../../../electron/restore.ts';
+import type { ClusterFile } from '../../cluster-file.ts';
+import { encodeEnvelope, type Founding, type Proposal } from '../../replica/envelope.ts';
+import { Machine } from '../../replica/machine.ts';
+import { configurationOf } from '../../restore.ts';
 import { FINISHED, history } from './history.ts';
 
 /** The term in which all of it was written. */
