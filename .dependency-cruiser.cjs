@@ -6,6 +6,7 @@ const { scripts } = require('./package.json');
 const started = [
   ...Object.values(scripts).flatMap((script) => script.match(/\bbuild\/[\w./-]+\.(ts|mjs)\b/g) ?? []),
   // Vitest, electron-builder, and whoever changes the icons.
+  'build/bundle.ts',
   'build/vitest.ts',
   'build/package/hooks.mjs',
   'build/icon-sheet.ts',

@@ -1,11 +1,9 @@
 import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 
-/** Builds dist/ once before suites that start real processes. */
+/** Vitest global setup: brings dist/ up to date for the suites that start real processes. */
 export default function setup(): void {
-  if (process.env.PRINTRAFT_TEST_BUILT) return;
-  execFileSync('npm', ['run', '--silent', 'build'], {
+  execFileSync(process.execPath, [fileURLToPath(new URL('build.mjs', import.meta.url))], {
     stdio: 'inherit',
-    shell: process.platform === 'win32',
   });
-  process.env.PRINTRAFT_TEST_BUILT = '1';
 }

@@ -12,7 +12,6 @@ import type { ClusterFile } from './cluster-file.ts';
 import { fillShop } from './demo-fill.ts';
 import { DEMO_HELP, type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
-import { NODE_FLAGS } from './node-flags.ts';
 import { isFree } from './places.ts';
 
 type Member = ClusterFile['members'][number];
@@ -98,7 +97,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   const args = ['--data', shop.directory(number), '--cluster', shop.clusterFile, '--node', shop.idOf(number)];
   args.push('--http', formatAddress(http), '--link', formatAddress(link));
   // stderr is inherited: a workstation goes on, and can speak, when this process is killed.
-  const child = spawn(process.execPath, [...NODE_FLAGS, entry, ...args], {
+  const child = spawn(process.execPath, [entry, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   child.once('exit', (code, signal) =>

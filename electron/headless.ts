@@ -1,5 +1,4 @@
 /** `npm run node`: one workstation without a window. */
-import { hasStarted } from './engine.ts';
 import { formatAddress } from '../shared/contract/address.ts';
 import { directoryOf, intentOf } from './asked.ts';
 import { HELP, parseOptions } from './headless-options.ts';
@@ -16,7 +15,6 @@ async function main(): Promise<void> {
   const lanHttp = askedLan(options.lanHttp);
   const intent = await intentOf(options);
   const running = await runProcess({ directory: directoryOf(options), http, link, lanHttp, intent });
-  hasStarted(running.workstation);
   process.stdout.write(`${running.shop ?? 'no shop yet'} · http://${formatAddress(running.http)}\n`);
 }
 

@@ -3,7 +3,6 @@
  * its window shows how to get into one. Where there can be no window, the same workstation runs in this process, with
  * its console in a browser.
  */
-import { hasStarted } from './engine.ts';
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
 import { directoryOf, intentOf } from './asked.ts';
@@ -63,7 +62,6 @@ async function runWithoutWindow(options: Options): Promise<void> {
   const lanHttp = askedLan(options.lanHttp);
   const directory = directoryOf(options);
   const running = await runProcess({ directory, http, link, lanHttp, intent: await intentOf(options) });
-  hasStarted(running.workstation);
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
   print(`Its records are in ${directory}.`);
   print('Ctrl-C stops it.');

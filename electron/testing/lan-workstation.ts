@@ -6,7 +6,6 @@ import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
 import { type Action, Managed } from '../../shared/contract/membership.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Host } from '../discovery/testing/namespaces.ts';
-import { NODE_FLAGS } from '../node-flags.ts';
 import { DIST } from './run-entry.ts';
 import type { RunningProcess } from './running-process.ts';
 
@@ -56,7 +55,7 @@ export class LanWorkstation {
   /** Switches it on. Nothing of it is told where the others are. */
   start(...args: readonly string[]): RunningProcess {
     const { node = [], env = {} } = this.#setting;
-    const command = [...NODE_FLAGS, ...node, ENTRY, '--data', this.data, ...args];
+    const command = [...node, ENTRY, '--data', this.data, ...args];
     this.#process = this.host.run(process.execPath, command, env);
     return this.#process;
   }

@@ -1,7 +1,6 @@
 /** Built entries (dist/node, see build/test-build.ts) as processes that a test can look at. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { NODE_FLAGS } from '../node-flags.ts';
 import { RunningProcess } from './running-process.ts';
 import type { ProcessOptions } from './running-process.ts';
 
@@ -23,8 +22,7 @@ export const DIST = process.env.PRINTRAFT_TEST_DIST ?? fileURLToPath(new URL('..
 
 export function runEntry(name: EntryName, options: EntryOptions = {}): RunningEntry {
   const { args = [], nodeArgs = [], shell, ...rest } = options;
-  const flags = name === 'headless' || name === 'start' ? NODE_FLAGS : [];
-  const command = [process.execPath, ...flags, ...nodeArgs, join(DIST, 'node', `${name}.js`), ...args];
+  const command = [process.execPath, ...nodeArgs, join(DIST, 'node', `${name}.js`), ...args];
   const [file = '', ...its] =
     shell === undefined ? command : ['sh', '-c', `${shell}; exec "$0" "$@"`, ...command];
   return new RunningProcess(file, its, rest);

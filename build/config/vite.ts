@@ -1,0 +1,114 @@
+/** Vite configurations of the four bundles, shared by `npm run build` and `npm run dev`. */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import react from '@vitejs/plugin-react';
+import type { InlineConfig, Plugin } from 'vite';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+// Test runners set NODE_ENV, which would put React's development build into dist/.
+process.env.NODE_ENV = 'production';
+
+/** Hashes the sources. An open page reloads when its workstation reports a different build id. */
+function buildId(): string {
+  const hash = createHash('sha256');
+  for (const folder of ['shared', 'renderer', 'electron']) {
+    const files = readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile() && !/\.test\.tsx?$/.test(entry.name))
+      .map((entry) => join(entry.parentPath, entry.name))
+      .sort();
+    for (const file of files) hash.update(file.slice(root.length)).update(readFileSync(file));
+  }
+  return hash.digest('hex').slice(0, 12);
+}
+
+/** Marks the output folder as CommonJS, because the project around it is `"type": "module"`. */
+const commonJsManifest: Plugin = {
+  name: 'commonjs-manifest',
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'package.json', source: '{ "type": "commonjs" }\n' });
+  },
+};
+
+const common: InlineConfig = {
+  root,
+  configFile: false,
+  logLevel: 'warn',
+  define: { __BUILD__: JSON.stringify(buildId()) },
+};
+const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node20', sourcemap: true };
+
+/** The entry points that run under plain Node. Dependencies are bundled, so dist/ is self-contained. */
+export const node: InlineConfig = {
+  ...common,
+  plugins: [commonJsManifest],
+  ssr: { noExternal: true },
+  build: {
+    ...forNode,
+    rolldownOptions: {
+      input: {
+        headless: 'electron/headless.ts',
+        start: 'electron/start.ts',
+        demo: 'electron/demo.ts',
+        printraft: 'electron/cli.ts',
+      },
+      // Chunks stay beside the entries, because they locate other files relative to themselves.
+      output: {
+        format: 'cjs',
+        strict: true,
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name]-[hash].js',
+      },
+    },
+  },
+};
+
+/**
+ * Electron's main process, as one CommonJS file. An ES module loads asynchronously, which is too late to
+ * register schemes and paths before the `ready` event.
+ */
+export const main: InlineConfig = {
+  ...common,
+  ssr: { noExternal: true, external: ['electron'] },
+  build: {
+    ...forNode,
+    rolldownOptions: {
+      input: { main: 'electron/main.ts' },
+      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
+    },
+  },
+};
+
+/** The scripts that Electron loads by path. */
+export const preload: InlineConfig = {
+  ...common,
+  build: {
+    outDir: 'dist/node',
+    emptyOutDir: false,
+    target: 'es2023',
+    minify: false,
+    lib: {
+      entry: { preload: 'electron/desktop/preload.ts', scheme: 'electron/desktop/scheme.ts' },
+      formats: ['cjs'],
+      fileName: (_format, name) => `${name}.cjs`,
+    },
+    rolldownOptions: { external: ['electron'] },
+  },
+};
+
+/** The user interface, for both the app window and the browser. */
+export const renderer: InlineConfig = {
+  ...common,
+  root: join(root, 'renderer'),
+  base: './',
+  plugins: [react()],
+  build: {
+    outDir: '../dist/renderer',
+    emptyOutDir: true,
+    target: 'es2023',
+    // The bundle loads from the local disk, so its size matters little.
+    chunkSizeWarningLimit: 2_000,
+  },
+};
