@@ -66,9 +66,10 @@ function told(file: string, test: string, why: string): string {
   ].join('\n');
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** Prints the failures and totals of Vitest's JSON reports, and sets the exit code if anything failed. */
+export async function printSummary(reports: readonly string[]): Promise<void> {
   const all = await Promise.all(
-    process.argv.slice(2).map(async (file): Promise<unknown> => {
+    reports.map(async (file): Promise<unknown> => {
       const text = await readFile(file, 'utf8').catch(() => null);
       return text === null ? null : JSON.parse(text);
     }),
@@ -76,5 +77,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { passed, failed } = sumResults(all);
   for (const failure of failures(all)) process.stdout.write(`${failure}\n`);
   process.stdout.write(`${passed} passed, ${failed} failed\n`);
-  process.exitCode = failed === 0 ? 0 : 1;
+  if (failed > 0) process.exitCode = 1;
 }
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) await printSummary(process.argv.slice(2));

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { isFullDepth } from '../../shared/testing/depth.ts';
 import { hunt, mutate, sourceOf } from './hunt.ts';
 import { LEVELS } from '../sim/levels.ts';
 import { MUTANTS } from './mutants.ts';
@@ -12,7 +13,7 @@ afterAll(() => rm(directory, { recursive: true, force: true }));
 describe('what is wrong in one place', () => {
   it('is named once', () => expect(new Set(MUTANTS.map(({ name }) => name)).size).toBe(MUTANTS.length));
 
-  it.each(MUTANTS)('is found by the simulator of the $level: $name ($rule)', async (mutant) => {
+  it.concurrent.each(MUTANTS)('is found by the simulator of the $level: $name ($rule)', async (mutant) => {
     expect(
       await hunt(mutant, directory, {
         level: mutant.level,
@@ -43,8 +44,8 @@ describe('what is wrong in one place', () => {
 });
 
 it.each([
-  { level: 'core', seeds: 200 },
-  { level: 'shop', seeds: 20 },
+  { level: 'core', seeds: isFullDepth ? 200 : 20 },
+  { level: 'shop', seeds: isFullDepth ? 20 : 2 },
 ] as const)('the $level as it is goes through the same without a fault', async (asked) => {
   const { steps } = LEVELS[asked.level];
   expect(await hunt(null, directory, { ...asked, from: 1, steps })).toEqual({ kind: 'escaped' });

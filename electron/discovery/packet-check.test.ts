@@ -1,6 +1,7 @@
 import { DNSPacket } from 'dns-js';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { checkPacket } from './packet-check.ts';
 import { announcementPacket, foreignPacket, header, name, queryPacket, record } from './testing/packets.ts';
 
@@ -150,7 +151,7 @@ describe('whatever comes from a network', () => {
         passed += 1;
         parse(bytes);
       }),
-      { numRuns: 20_000 },
+      { numRuns: fuzzRuns(20_000) },
     );
     // The property would say nothing if nothing passed.
     expect(passed).toBeGreaterThan(500);
@@ -163,7 +164,7 @@ describe('whatever comes from a network', () => {
       fc.property(fc.oneof(noise, behindHeader), (bytes) => {
         if (checkPacket(bytes) === 'ours') parse(bytes);
       }),
-      { numRuns: 5_000 },
+      { numRuns: fuzzRuns(5_000) },
     );
   });
 });

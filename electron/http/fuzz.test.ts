@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { call, recordsOf, serveSolo } from '../testing/http.ts';
 import type { Served } from '../testing/http.ts';
 
@@ -70,7 +71,7 @@ describe('whatever is sent', () => {
         expect(String(error).length).toBeLessThan(2000);
         expect(recordsOf(served)).toBe(before);
       }),
-      { numRuns: 1500 },
+      { numRuns: fuzzRuns(1500) },
     );
     // Or the generator would have tested refusals only.
     expect(accepted).toBeGreaterThan(0);
@@ -105,7 +106,7 @@ describe('whatever is sent', () => {
         expect(answer.body).toMatchObject({ success: false });
         expect(recordsOf(served)).toBe(before);
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
   });
 
@@ -130,7 +131,7 @@ describe('whatever is sent', () => {
           if (answer.status >= 400) expect(answer.body).toMatchObject({ success: false });
         },
       ),
-      { numRuns: 500 },
+      { numRuns: fuzzRuns(500) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { decodeBody, encodeFrame, FrameDecoder, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
 import { MAX_DEPTH, MAX_VALUES } from './scan.ts';
 
@@ -50,7 +51,7 @@ describe('a frame body', () => {
         const decoded = decodeBody(bytes);
         if (decoded.ok) expect(decodeBody(bodyOf(decoded.value)).ok).toBe(true);
       }),
-      { numRuns: 5_000 },
+      { numRuns: fuzzRuns(5_000) },
     );
   });
 

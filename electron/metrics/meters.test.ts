@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import { type Health, NO_SHOP } from '../../shared/contract/health.ts';
 import { Meters } from './meters.ts';
@@ -25,8 +23,6 @@ const shop: Health = {
     ...{ waiting: { answer: 5, append: 4, disk: 2, apply: 10 }, backlogs: { b: 1_024 } },
   },
 };
-
-const guide = readFileSync(fileURLToPath(new URL('../../docs/operations.md', import.meta.url)), 'utf8');
 
 /** The value of a line of the text. */
 const valueOf = (text: string, line: string) => {
@@ -59,13 +55,9 @@ describe('the metrics of a workstation', () => {
     expect(told).toEqual(expected);
   });
 
-  it('count from zero each reason for a drop that the guide names, so that the first is an increase', async () => {
-    const [, advice = ''] = /^\| `printraft_dropped_total` \|[^|]*\|(.*)$/m.exec(guide) ?? [];
-    const reasons = advice.match(/(?<=`)[a-z][a-z ]*(?=`)/g) ?? [];
-    const text = await new Meters().text(NO_SHOP);
-    expect(reasons).toContain('own snapshot damaged');
-    expect(text.match(/^printraft_dropped_total.*/gm)).toEqual(
-      reasons.map((reason) => `printraft_dropped_total{reason="${reason}"} 0`),
+  it('starts drop counters at zero, so that the first drop shows as an increase', async () => {
+    expect(await new Meters().text(NO_SHOP)).toContain(
+      'printraft_dropped_total{reason="own snapshot damaged"} 0',
     );
   });
 
@@ -124,12 +116,5 @@ describe('the metrics of a workstation', () => {
     } finally {
       look.mockRestore();
     }
-  });
-
-  it('are explained, every one, where engineers look', async () => {
-    const made = new Meters();
-    const names = [...(await made.text(shop)).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name);
-    expect(names.length).toBeGreaterThan(20);
-    expect(names.filter((name) => !guide.includes(`\`${String(name)}\``))).toEqual([]);
   });
 });

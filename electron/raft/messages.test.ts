@@ -1,6 +1,7 @@
 /** Whatever arrives, a node neither stops nor believes it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { anyMessage, nonsense, wholeMessages } from './testing/arbitrary.ts';
 import { Lone } from './testing/lone.ts';
 import { fault, MAX_TERM, MAX_TERM_STEP } from './messages.ts';
@@ -36,7 +37,7 @@ describe.each(roles)('a %s', (role) => {
     );
     fc.assert(
       fc.property(broken, (message) => expectDropped(lone, message)),
-      { numRuns: 150 },
+      { numRuns: fuzzRuns(150) },
     );
   });
 
@@ -49,7 +50,7 @@ describe.each(roles)('a %s', (role) => {
           expectDropped(lone, rest);
         }
       }),
-      { numRuns: 20 },
+      { numRuns: fuzzRuns(20) },
     );
   });
 
@@ -59,7 +60,7 @@ describe.each(roles)('a %s', (role) => {
       fc.property(wholeMessages[type], fc.integer({ min: 1, max: 2 ** 40 }), (message, beyond) =>
         expectDropped(lone, { ...message, term: lone.view.term + MAX_TERM_STEP + beyond }),
       ),
-      { numRuns: 20 },
+      { numRuns: fuzzRuns(20) },
     );
     expectDropped(lone, { ...fc.sample(wholeMessages[type], 1)[0], term: Number.MAX_SAFE_INTEGER });
   });
@@ -192,7 +193,7 @@ describe('lies that are well-formed', () => {
           }
         }
       }),
-      { numRuns: 2_000 },
+      { numRuns: fuzzRuns(2_000) },
     );
   });
 });

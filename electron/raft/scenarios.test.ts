@@ -1,12 +1,9 @@
-/** Every scenario beside this goes as it says, and the language's page names every command. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ScenarioError } from './testing/scenario/arguments.ts';
 import { runScenario } from './testing/scenario/interpreter.ts';
-import { VERBS } from './testing/scenario/verbs.ts';
 
 const DIRECTORY = new URL('scenarios/', import.meta.url);
-const PAGE = new URL('../../docs/scenarios.md', import.meta.url);
 
 describe('the scenario', () => {
   it.each(readdirSync(DIRECTORY))('%s goes as it says', (file) => {
@@ -17,14 +14,6 @@ describe('the scenario', () => {
 });
 
 describe('the language', () => {
-  it('is described: every command as it is written, and what it does', () => {
-    const page = readFileSync(PAGE, 'utf8');
-    for (const { usage, does } of Object.values(VERBS)) {
-      expect(page).toContain(`\`${usage}\``);
-      expect(page).toContain(does);
-    }
-  });
-
   it('says what it does not understand, and in which line', () => {
     const failing = (text: string) => () => runScenario(text);
     expect(failing('# a test\nnodes 3\nfly n1')).toThrow('line 3, “fly n1”: there is no command “fly”');

@@ -3,18 +3,19 @@
  * `PRINTRAFT_SIM_FROM=17 PRINTRAFT_SIM_SEEDS=1` runs one again.
  */
 import { describe, expect, it } from 'vitest';
+import { isFullDepth } from '../../shared/testing/depth.ts';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
-const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? 1_000);
+const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? (isFullDepth ? 1_000 : 200));
 const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
 const GROUPS = Math.min(SEEDS, 8);
 
 /** What went wrong with this seed, the last that happened before, and how to see it again. */
 function failure(seed: number): Error {
   const lines: string[] = [];
-  const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npx vitest run --config build/vitest.ts --project pure electron/raft/simulation`;
+  const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npm test -- electron/raft/simulation`;
   try {
     runSeed(seed, { steps: STEPS, trace: (line) => lines.push(line) });
   } catch (cause) {

@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { credentialsOf, secureAccepted, secureDial } from '../links/secure.ts';
 import { TestShop } from '../links/testing/shop.ts';
 import { MAX_HANDSHAKE_BYTES, MAX_STRANGER_BYTES, RationedStream } from './rationed-stream.ts';
@@ -46,7 +47,7 @@ it('hands on all that came before the end, in order, however it is paused and wh
       await once(stream, 'end');
       expect(Buffer.concat(heard).equals(Buffer.concat(chunks))).toBe(true);
     }),
-    { numRuns: 50 },
+    { numRuns: fuzzRuns(50) },
   );
 });
 

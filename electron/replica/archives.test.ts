@@ -1,6 +1,7 @@
 /** Archives: what was filed is found again, is the same on every node, and is not believed where it is not what it says. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Activity, Job } from '../../shared/domain/model.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { fresh } from '../../shared/domain/versions.ts';
@@ -47,7 +48,7 @@ describe('an archive', () => {
         for (const { id } of all) expect(filed.get(id)).toEqual(all.findLast((one) => one.id === id));
         expect([filed.at(all.length), filed.get('0'), filed.has('0')]).toEqual([undefined, undefined, false]);
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 
@@ -65,7 +66,7 @@ describe('an archive', () => {
         expect(ahead.filed.freeze()).toEqual(plain.filed.freeze());
         expect(ahead.digest.toString()).toBe(plain.digest.toString());
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 
@@ -85,7 +86,7 @@ describe('an archive', () => {
         }
         expect(ids).toEqual(all.slice(0, begin).map(({ id }) => id));
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 
@@ -106,7 +107,7 @@ describe('an archive', () => {
         );
         expect(other.filed.get('1')).toEqual(one.filed.get('1'));
       }),
-      { numRuns: 20 },
+      { numRuns: fuzzRuns(20) },
     );
   });
 

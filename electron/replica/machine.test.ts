@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
 import { type Command, CommandSchema, type SingleCommand } from '../../shared/domain/commands.ts';
 import { TABLES } from '../../shared/domain/model.ts';
@@ -211,7 +212,7 @@ describe('the state machine', () => {
         expect(state(second)).toEqual(state(whole));
         expect(second.digest).toBe(whole.digest);
       }),
-      { numRuns: 200 },
+      { numRuns: fuzzRuns(200) },
     );
   });
 
@@ -238,7 +239,7 @@ describe('the state machine', () => {
         }
         expect(state(prepared)).toEqual(state(plain));
       }),
-      { numRuns: 50 },
+      { numRuns: fuzzRuns(50) },
     );
   });
 
@@ -249,7 +250,7 @@ describe('the state machine', () => {
         applyAll(machine, logOf(steps));
         expect(machine.digest).toBe(recount(machine));
       }),
-      { numRuns: 200 },
+      { numRuns: fuzzRuns(200) },
     );
   });
 

@@ -1,6 +1,7 @@
 /** Snapshots are checked in the short way where their lines allow it, and come to the same as in the long one. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { StateError } from './errors.ts';
@@ -43,7 +44,7 @@ describe('a line that is plain', () => {
           } else expect(item).toBeNull();
         }
       }),
-      { numRuns: 40 },
+      { numRuns: fuzzRuns(40) },
     );
     expect(seen.plain).toBeGreaterThan(seen.other);
   });

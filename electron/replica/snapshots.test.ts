@@ -2,6 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { SnapshotTooLargeError } from '../storage/errors.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
@@ -51,7 +52,7 @@ describe('a snapshot', () => {
         expect(stateOf(second!)).toEqual(stateOf(whole));
         expect(second!.digest).toBe(whole.digest);
       }),
-      { numRuns: 60 },
+      { numRuns: fuzzRuns(60) },
     );
   });
 
@@ -71,7 +72,7 @@ describe('a snapshot', () => {
           expect(storage.snapshot?.records).toEqual(['before']);
         }
       }),
-      { numRuns: 40 },
+      { numRuns: fuzzRuns(40) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../links/frames.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { lean } from '../../shared/domain/lean.ts';
@@ -25,7 +26,7 @@ describe('what comes over a link', () => {
         const message = parseWire(value);
         if (message !== null) expect(parseWire(message)).toEqual(message);
       }),
-      { numRuns: 1_000 },
+      { numRuns: fuzzRuns(1_000) },
     );
   });
 
@@ -43,7 +44,7 @@ describe('what comes over a link', () => {
         expect(decoded.ok && parseWire(decoded.value)).toEqual(message);
         expect(parseWire(refusalOf(message))).toEqual(refusalOf(message));
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 

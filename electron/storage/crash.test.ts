@@ -4,11 +4,15 @@
  */
 import { crashEverywhere, recordLife } from './testing/crash/everywhere.ts';
 import { describe, expect, it } from 'vitest';
+import { isFullDepth } from '../../shared/testing/depth.ts';
 import { Lost } from './testing/crash/check.ts';
 import type { Sync } from './testing/crash/disk.ts';
 
-/** More by hand: `PRINTRAFT_CRASH_SEEDS=100 npm test -- --project pure electron/storage/crash`. */
-const SEEDS = Array.from({ length: Number(process.env['PRINTRAFT_CRASH_SEEDS'] ?? 6) }, (_, n) => n + 1);
+/** More by hand: `PRINTRAFT_CRASH_SEEDS=100 npm test -- electron/storage/crash`. */
+const SEEDS = Array.from(
+  { length: Number(process.env['PRINTRAFT_CRASH_SEEDS'] ?? (isFullDepth ? 6 : 1)) },
+  (_, n) => n + 1,
+);
 const STEPS = 24;
 
 describe('after a power failure at any moment', () => {

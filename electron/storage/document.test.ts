@@ -1,6 +1,7 @@
 /** What earlier versions wrote is read, and what is written is read back. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
 import { escapeLineEnds, readLine, snapshotMeta, toLine, toLines } from './document.ts';
@@ -77,7 +78,7 @@ describe('the lines of an append', () => {
         expect(read).toMatchObject(lines.map((_, n) => ({ number: 5 + n, reset: n === 0 })));
         expect(read.flatMap((write) => (typeof write === 'string' ? [] : write.entries))).toEqual(entries);
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 });

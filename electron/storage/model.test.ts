@@ -1,6 +1,7 @@
 /** Random lives of a data directory against the simplest model of it. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, HardState, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { openStorage } from './open.ts';
 import { emptyDirectory, meta, recordsOf, small, takeSnapshot } from './storage.fixture.ts';
@@ -147,6 +148,6 @@ it('whatever was appended, truncated, compacted and received is there after ever
       }
       await storage.close();
     }),
-    { numRuns: 40 },
+    { numRuns: fuzzRuns(40) },
   );
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { z } from 'zod';
 import { CommandSchema, MAX_BATCH, SingleSchema } from '../../shared/domain/commands.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
@@ -29,7 +30,7 @@ describe('a command that is abridged', () => {
             CommandSchema.safeParse(command).data,
           );
       }),
-      { numRuns: 30 },
+      { numRuns: fuzzRuns(30) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { z } from 'zod';
 import { CommandSchema } from '../../shared/domain/commands.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -91,7 +92,7 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
         // What goes over the wire is the same command.
         expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(taken.data);
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
     expect(accepted).toBeGreaterThan(5);
   });
@@ -105,7 +106,7 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
           expect(issueWords(ENGLISH, issue, 'It', String(issue.path[0]))).toMatch(/^It (must|is|can) .+\.$/);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
   });
 });

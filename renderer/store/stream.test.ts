@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { apply } from '../../shared/domain/apply.ts';
 import type { Change, Shop } from '../../shared/domain/model.ts';
 import { type CommandInput, CommandSchema } from '../../shared/domain/commands.ts';
@@ -125,7 +126,7 @@ describe('whatever happens between a workstation and a page', () => {
         expect(page.index).toBe(source.index);
         expect(rowsOf(page.tables)).toEqual(rowsOf(source.at(source.index)));
       }),
-      { numRuns: 200 },
+      { numRuns: fuzzRuns(200) },
     );
   });
 

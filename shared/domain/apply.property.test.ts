@@ -1,6 +1,7 @@
 /** What holds after every command, whatever the order of commands. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { DERIVED } from './activity.ts';
 import type { Answer } from './answers.ts';
 import { apply } from './apply.ts';
@@ -58,7 +59,7 @@ function play(
 const always = (check: () => (step: Step) => void) =>
   fc.assert(
     fc.property(fc.oneof(commandLogs, hesitantLogs, eventfulLogs), (log) => void play(log, check())),
-    { numRuns: 150 },
+    { numRuns: fuzzRuns(150) },
   );
 
 describe('after every command', () => {
@@ -88,7 +89,7 @@ describe('after every command', () => {
     };
     fc.assert(
       fc.property(unweighed, (log) => void play(log, check)),
-      { numRuns: 1_000 },
+      { numRuns: fuzzRuns(1_000) },
     );
   });
 
@@ -405,7 +406,7 @@ describe('taking back', () => {
           if (takesBack(String(Number(activity.id) + 1))) expect(text(tried)).toBe(text(shop));
         });
       }),
-      { numRuns: 600 },
+      { numRuns: fuzzRuns(600) },
     );
     const all = Object.keys(Commands).filter(isUndoable);
     expect(all.filter((type) => !undone.has(type))).toEqual([]);

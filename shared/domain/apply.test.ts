@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import type { Answer } from './answers.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
@@ -124,7 +125,7 @@ describe('whatever is asked for', () => {
           }
         });
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
   });
 
@@ -152,7 +153,7 @@ describe('whatever is asked for', () => {
           expect(printer.openJobs).toBe(open.length);
         }
       }),
-      { numRuns: 200 },
+      { numRuns: fuzzRuns(200) },
     );
   });
 
@@ -168,7 +169,7 @@ describe('whatever is asked for', () => {
         expect(text(second.shop)).toBe(text(first.shop));
         expect(text(mirror)).toBe(text(first.shop));
       }),
-      { numRuns: 200 },
+      { numRuns: fuzzRuns(200) },
     );
   });
 });

@@ -1,6 +1,7 @@
 /** Several commands at once: all of them, or none. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { CommandSchema, MAX_BATCH, MAX_MADE, type SingleCommand } from './commands.ts';
@@ -48,7 +49,7 @@ describe('a batch', () => {
         expect(done).toEqual(ids);
         expect(text(several)).toBe(text(one));
       }),
-      { numRuns: 100 },
+      { numRuns: fuzzRuns(100) },
     );
   });
 

@@ -1,6 +1,7 @@
 /** What is only tried on top of a shop goes as it would in it, and leaves it alone. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { Layer } from './layer.ts';
@@ -52,7 +53,7 @@ it('does what the shop itself would, whatever is asked, and the shop stays as it
       expect(found(layer)).toEqual(found(shop));
       expect(text(below)).toBe(before);
     }),
-    { numRuns: 100 },
+    { numRuns: fuzzRuns(100) },
   );
 });
 

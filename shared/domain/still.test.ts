@@ -1,6 +1,7 @@
 /** The records as they were at a moment. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { CommandSchema } from './commands.ts';
@@ -29,7 +30,7 @@ it('stay so whatever happens in the shop, each for whoever looked at that moment
       }
       for (const { still, was } of moments) expect(text(still)).toBe(was);
     }),
-    { numRuns: 50 },
+    { numRuns: fuzzRuns(50) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { stockOf } from './stock.ts';
 import { commandLogs } from './testing/commands.ts';
 import { job, Play } from './testing/play.ts';
@@ -72,7 +73,7 @@ describe('the stock of a filament', () => {
           for (const { demandedMg } of carried) expect(Number.isSafeInteger(demandedMg)).toBe(true);
         }
       }),
-      { numRuns: 100 },
+      { numRuns: fuzzRuns(100) },
     );
   });
 });

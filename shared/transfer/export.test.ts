@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { Tables } from '../domain/tables.ts';
 import { exportShop } from './export.ts';
 import { shopOf, shops } from './testing/shops.ts';
@@ -24,7 +25,7 @@ it('every record is in it, whole', () => {
       expect(prints).toEqual([...shop.prints.values()]);
       expect(activity).toHaveLength(shop.archive.activity.length);
     }),
-    { numRuns: 50 },
+    { numRuns: fuzzRuns(50) },
   );
 });
 

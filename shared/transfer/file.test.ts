@@ -1,6 +1,7 @@
 /** Whatever somebody may hold for a file of records: it is taken rightly, or refused with its place and the reason. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { FILE_KINDS, type FileKind, type FileNote } from '../contract/files.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH, MAX_MADE } from '../domain/commands.ts';
@@ -379,6 +380,6 @@ it('whatever the bytes are, they are taken or refused in words, and never both',
       const known = drain(kindSteps(file));
       expect(known.kind === null ? known.message : known.kind).not.toBe('');
     }),
-    { numRuns: 500 },
+    { numRuns: fuzzRuns(500) },
   );
 });

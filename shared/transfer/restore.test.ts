@@ -1,6 +1,7 @@
 /** What was exported as everything makes a shop again. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { withoutHistory } from '../contract/everything.ts';
 import { SHEET_NAMES } from '../contract/files.ts';
 import type { CommandInput } from '../domain/commands.ts';
@@ -68,7 +69,7 @@ it('every record comes as it was, or is told of; the same file again does nothin
       expect([...told].filter((path) => /^(filaments|printers)/.test(path ?? ''))).toEqual([]);
       expect(restore(exported(shop), other)).toMatchObject({ commands: [], errors: [] });
     }),
-    { numRuns: 200 },
+    { numRuns: fuzzRuns(200) },
   );
 });
 
@@ -85,7 +86,7 @@ it('jobs wait in the order in which they did, however they were moved', () => {
       restore(exported(shop), other);
       expect(queueOf(other)).toEqual(queueOf(shop));
     }),
-    { numRuns: 300 },
+    { numRuns: fuzzRuns(300) },
   );
 });
 

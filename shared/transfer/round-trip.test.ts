@@ -1,6 +1,7 @@
 /** Nothing is lost on the way out and in again. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { SHEET_NAMES, type SheetName } from '../contract/files.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import type { Job, Shop } from '../domain/model.ts';
@@ -38,7 +39,7 @@ describe('what came out of a shop says nothing new to it', () => {
         const archived = name === 'jobs' ? new Set(idsOf(shop)).size : 0;
         expect(plan.same).toHaveLength(shop[SHEETS[name].table].size + archived);
       }),
-      { numRuns: 60 },
+      { numRuns: fuzzRuns(60) },
     );
   });
 });
@@ -66,7 +67,7 @@ it('what came out of a shop makes an equal one of an empty one', () => {
         expect(userFields(name, other)).toEqual(userFields(name, shop));
       }
     }),
-    { numRuns: 100 },
+    { numRuns: fuzzRuns(100) },
   );
 });
 
@@ -97,7 +98,7 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
         });
       }
     }),
-    { numRuns: 100 },
+    { numRuns: fuzzRuns(100) },
   );
 });
 

@@ -1,6 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { withoutSecrets, withoutTraces } from './scrub.ts';
 
 const bytes = fc.uint8Array({ minLength: 18, maxLength: 64 }).map((all) => Buffer.from(all));
@@ -26,7 +27,7 @@ it('no token, key or invitation is left, whatever stands around it', () => {
       expect(piecesOf(hidden).filter((piece) => said.includes(piece))).toEqual([]);
       expect(said).toContain('at once.');
     }),
-    { numRuns: 500 },
+    { numRuns: fuzzRuns(500) },
   );
 });
 

@@ -1,6 +1,7 @@
 /** `GET /api/v2/events` as its clients meet it. */
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { call, forge, OWN_WATCHERS, serveSolo, type Served } from '../../testing/http.ts';
 import type { ChangeBatch } from '../../workstation-interface.ts';
 import { MAX_STREAMS } from './events.ts';
@@ -160,7 +161,7 @@ it('whoever is cut off anywhere and comes back gets every change once, in order'
         expect(told).toHaveLength(served.solo.appliedIndex - start);
       },
     ),
-    { numRuns: 25 },
+    { numRuns: fuzzRuns(25) },
   );
 });
 

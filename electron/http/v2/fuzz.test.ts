@@ -1,6 +1,7 @@
 /** Whatever is sent to the writes of `/api/v2`. */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
 import { call, recordsOf, serveSolo, type Served, write } from '../../testing/http.ts';
@@ -129,7 +130,7 @@ describe('whatever is sent', () => {
         expect(told.detail.length).toBeLessThan(3_000);
         expect(everything()).toBe(before);
       }),
-      { numRuns: 2_000 },
+      { numRuns: fuzzRuns(2_000) },
     );
     // Or the generator would have tested refusals only.
     expect(carriedOut.size).toBeGreaterThan(10);
@@ -158,7 +159,7 @@ describe('whatever is sent', () => {
         expect([201, 400]).toContain(answer.status);
         if (answer.status === 400) expect(everything()).toBe(before);
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
   });
 
@@ -190,7 +191,7 @@ describe('whatever is sent', () => {
         const path = `/api/v2/${kind}?limit=3&cursor=${encodeURIComponent(cursor)}`;
         expect([200, 400]).toContain((await call(served, 'GET', path)).status);
       }),
-      { numRuns: 1_000 },
+      { numRuns: fuzzRuns(1_000) },
     );
     expect(served.logged).toEqual([]);
   });

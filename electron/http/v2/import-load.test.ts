@@ -2,6 +2,7 @@
 import { request } from 'node:http';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Rehearsal } from '../../../shared/transfer/rehearsal.ts';
 import { inSlices } from '../../viewer/slices.ts';
@@ -199,7 +200,7 @@ it('whatever is sent as a file is answered, and never with a fault of the workst
       expect([200, 400, 415, 422, 428]).toContain(answer.status);
       if (answer.status !== 200) expect(Problem.parse(JSON.parse(answer.text)).detail).not.toBe('');
     }),
-    { numRuns: 150 },
+    { numRuns: fuzzRuns(150) },
   );
   expect(served.logged).toEqual([]);
 });

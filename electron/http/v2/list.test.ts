@@ -1,6 +1,7 @@
 /** Pages of lists, apart from HTTP: what they hold together, whatever happens in between. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { inQueueOrder } from '../../../shared/domain/queue.ts';
 import { Refused } from '../refused.ts';
@@ -90,7 +91,7 @@ describe('pages together', () => {
         expect(over).toEqual(over.toSorted((one, other) => one - other));
         expect(await readAll(day, { limit: 500 })).toEqual(found);
       }),
-      { numRuns: 300 },
+      { numRuns: fuzzRuns(300) },
     );
   });
 
@@ -106,7 +107,7 @@ describe('pages together', () => {
         });
         expect([...there].filter((one) => !found.some((job) => job.id === one))).toEqual([]);
       }),
-      { numRuns: 1_000 },
+      { numRuns: fuzzRuns(1_000) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { type Authority, CertificateError, createAuthority, issueLeaf, selfSigned } from './authority.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { judgePeer, MAX_CHAIN, type Shown, type Trust } from './judge.ts';
@@ -165,7 +166,7 @@ describe('what is no certificate of the shop', () => {
         // Only what is signed can pass: a change outside of that leaves the certificate what it was.
         if (judged.ok) expect(judged).toEqual({ ok: true, node: 'n-1', key: keyOf(keys) });
       }),
-      { numRuns: 400 },
+      { numRuns: fuzzRuns(400) },
     );
   });
 });
@@ -182,7 +183,7 @@ describe('names', () => {
         const known = { ...trust(0), clusterId, epoch, authorities: [authority] };
         expect(judgePeer({ leaf, chain: [] }, known)).toMatchObject({ ok: true, node });
       }),
-      { numRuns: 60 },
+      { numRuns: fuzzRuns(60) },
     );
   });
 

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { type CandidateContext, type CandidateInput, type Claim, stepCandidate } from './candidate.ts';
 import { type HostContext, type HostInput, stepHost } from './host.ts';
 import type { Frame } from './protocol.ts';
@@ -246,7 +247,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
                 : { kind: 'invitation', id: invitation.id },
             );
         }),
-        { numRuns: 400 },
+        { numRuns: fuzzRuns(400) },
       );
     }
   });
@@ -291,7 +292,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
           const wasTold = prefix > 0 || heard.includes(genuine);
           expect(proofs.length).toBeLessThanOrEqual(claim.way === 'secret' && wasTold ? 1 : 0);
         }),
-        { numRuns: 400 },
+        { numRuns: fuzzRuns(400) },
       );
     }
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import {
   type Attempts,
   FIRST_WAIT_MS,
@@ -98,7 +99,7 @@ describe('tries', () => {
         }
         expect(looked).toBeLessThanOrEqual(FREE_TRIES + 6 + 24);
       }),
-      { numRuns: 20 },
+      { numRuns: fuzzRuns(20) },
     );
   });
 

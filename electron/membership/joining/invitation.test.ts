@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { anchorOf, isAnchoredBy } from './anchor.ts';
 import { decodeBase32, encodeBase32 } from './base32.ts';
 import type { Contents } from './invitation-bytes.ts';
@@ -94,7 +95,7 @@ describe('an invitation as text', () => {
           expect(outcome(changed)).not.toBe('ok');
         },
       ),
-      { numRuns: 1_000 },
+      { numRuns: fuzzRuns(1_000) },
     );
   });
 
@@ -126,7 +127,7 @@ describe('an invitation as text', () => {
         const text = formatInvitation(held);
         for (let end = 1; end < text.length; end++) expect(outcome(text.slice(0, end))).toBe('cut');
       }),
-      { numRuns: 20 },
+      { numRuns: fuzzRuns(20) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { Invitation } from '../roster/types.ts';
 import { invitationIdOf, isProof, prove, SECRET_BYTES, verifierOf } from './secrets.ts';
 
@@ -18,7 +19,7 @@ describe('the secret of an invitation', () => {
         expect(isProof(verifierOf(held), said, proof)).toBe(true);
         expect(isProof(verifierOf(held), other, proof)).toBe(false);
       }),
-      { numRuns: 50 },
+      { numRuns: fuzzRuns(50) },
     );
   });
 

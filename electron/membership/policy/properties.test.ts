@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { nextChange } from './next-change.ts';
 import { reasonWords } from '../../../shared/contract/membership-reasons.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
@@ -82,7 +83,7 @@ function always(holds: (seen: Seen) => void): void {
       const removal = outgoing.some(({ leaving }) => leaving);
       holds({ known, voters, learners, incoming, outgoing, removal });
     }),
-    { numRuns: 3_000 },
+    { numRuns: fuzzRuns(3_000) },
   );
 }
 
@@ -198,7 +199,7 @@ describe('In whatever situation', () => {
         expect(to).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
         expect(handOverTo).not.toBe('A');
       }),
-      { numRuns: 3_000 },
+      { numRuns: fuzzRuns(3_000) },
     );
   });
 
@@ -227,7 +228,7 @@ describe('In whatever situation', () => {
           now = carriedOut(now, next.change);
         }
       }),
-      { numRuns: 3_000 },
+      { numRuns: fuzzRuns(3_000) },
     );
   });
 });

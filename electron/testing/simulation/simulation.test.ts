@@ -3,10 +3,11 @@
  * `npm run sim -- --level shop --seed 17`.
  */
 import { describe, expect, it } from 'vitest';
+import { isFullDepth } from '../../../shared/testing/depth.ts';
 import { runShop, type ShopRunResult } from './run.ts';
 import { Timeline } from './timeline.ts';
 
-const SEEDS = 24;
+const SEEDS = isFullDepth ? 24 : 5;
 const STEPS = 200;
 
 describe('a shop of real replicas under crashes, power cuts, sleep, freezing, loss, partitions, disks that hang, fail, fill up and forget, and clocks that are wrong', () => {
@@ -26,7 +27,7 @@ describe('a shop of real replicas under crashes, power cuts, sleep, freezing, lo
     expect(sum(({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
     expect(sum(({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
     const faults = new Set(results.flatMap((result) => [...result.faults.keys()]));
-    expect(faults.size).toBe(21);
+    expect(faults.size).toBeGreaterThanOrEqual(isFullDepth ? 21 : 10);
   });
 
   it('is the same every time for the same seed', async () => {

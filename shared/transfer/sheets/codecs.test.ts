@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../testing/depth.ts';
 import { momentText, readMoment } from '../moments.ts';
 import { list, text } from './codecs.ts';
 import { readDecimal, writeDecimal } from './decimals.ts';
@@ -57,7 +58,7 @@ it('lists keep semicolons and backslashes of their items', () => {
     fc.property(fc.array(item), (items) => {
       expect(list(text).read(list(text).write(items), ',')).toEqual({ ok: true, value: items });
     }),
-    { numRuns: 500 },
+    { numRuns: fuzzRuns(500) },
   );
   expect(list(text).read(' a;b ; ;C:\\dir', ',')).toEqual({ ok: true, value: ['a', 'b', 'C:\\dir'] });
 });
