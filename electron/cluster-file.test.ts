@@ -18,7 +18,7 @@ const member = (id: string) => ({
   http: { host: '127.0.0.1', port: 5100 },
 });
 const members = [member('a'), member('b')];
-const good = { format: 2, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
+const good = { format: 2, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
 
 async function read(content: unknown) {
   const path = join(directory, 'cluster.json');

@@ -102,7 +102,7 @@ describe('what is found about a workstation by what the others say', () => {
     expect(
       healthOf(
         hearing(3, [
-          [0, 2],
+          [0, RULES_VERSION - 1],
           [0, RULES_VERSION],
         ]),
       ).findings,

@@ -50,7 +50,7 @@ export function belongingFor(directory: string, known: Belonging | null, intent:
 
 function memberBelonging({ path, cluster, node }: Intent & { kind: 'member' }): Belonging {
   const { v, clusterId, shop, members, authority } = cluster;
-  const founding = { ...(v === undefined ? {} : { v }), clusterId, epoch: 0, shop, members, authority };
+  const founding = { v, clusterId, epoch: 0, shop, members, authority };
   if (!members.some(({ id }) => id === node)) {
     const ids = members.map(({ id }) => id).join(', ');
     throw new BelongingError(trouble('noMember', { path, member: node, ids }));

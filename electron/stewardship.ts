@@ -276,7 +276,6 @@ export class Stewardship {
       roster,
       leads: () => replica.core.role === 'leader',
       appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
-      rules: () => replica.rules,
       connected: () => links.connected(),
       tell: (to, aside) => replica.tell(to, aside),
       submit,

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Aside } from './asides.ts';
 import { applyRoster } from './roster/roster.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from './roster/types.ts';
@@ -9,7 +8,6 @@ import { Succession } from './succession.ts';
 class Shop {
   roster: Roster;
   leader = 'a';
-  rules = RULES_VERSION;
   readonly nodes = new Map<string, { succession: Succession; keys: Map<number, string> }>();
   /** Those that are switched off. */
   readonly away = new Set<string>();
@@ -41,7 +39,6 @@ class Shop {
       roster: () => this.behind.get(id) ?? this.roster,
       appliedOwnTerm: () => !this.behind.has(id),
       leads: () => this.leader === id,
-      rules: () => this.rules,
       connected,
       tell: (to, aside: Aside) => {
         this.happened.push(`${id} tells ${to} ${aside.type}`);
@@ -208,9 +205,8 @@ describe('a member that goes through the log anew', () => {
 });
 
 describe('an authority that is not committed in time', () => {
-  async function proposed(rules = RULES_VERSION): Promise<Shop> {
+  async function proposed(): Promise<Shop> {
     const shop = new Shop('a', 'b', 'c', 'd');
-    shop.rules = rules;
     shop.remove('d');
     shop.uncommitted = [];
     await shop.tick('a');
@@ -241,8 +237,8 @@ describe('an authority that is not committed in time', () => {
     expect(shop.roster.authorities.map(({ certificate }) => certificate)).toEqual(['secret 0', 'secret 2']);
   });
 
-  it.each([7, 8])('leaves the shop a key though another was made meanwhile, by rules %i', async (rules) => {
-    const shop = await proposed(rules);
+  it('leaves the shop a key though another was made meanwhile', async () => {
+    const shop = await proposed();
     shop.remove('c');
     await shop.tick('a');
     shop.commit();
@@ -250,13 +246,6 @@ describe('an authority that is not committed in time', () => {
     await shop.tick('a', 'b');
     const key = shop.roster.authorities.at(-1)?.certificate;
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual([key, key]);
-  });
-
-  it('says no more than older programs can read, while the shop goes by their rules', async () => {
-    const shop = await proposed(7);
-    expect(shop.uncommitted).toStrictEqual([
-      { type: 'roster.succeed', generation: 1, certificate: 'secret 1' },
-    ]);
   });
 
   it('signs for no newcomer once the next leader’s is committed', async () => {

@@ -18,8 +18,6 @@ export type NewAuthority = Readonly<{ generation: number; certificate: string; p
 /** An authority that was made here, and after how many removals. */
 type Proposed = Readonly<{ authority: NewAuthority; tombstones: number }>;
 
-/** The rules from which `roster.succeed` may say `tombstones`: older programs would pass over such an entry. */
-const COUNTS_TOMBSTONES = 8;
 /** Keys that are remembered until the log has decided between them. */
 const MAX_CANDIDATES = 8;
 
@@ -28,8 +26,6 @@ export type SuccessionPorts = Readonly<{
   leads: () => boolean;
   /** Whether this leader has applied an entry of its own term, and so all that earlier ones committed (Raft §8). */
   appliedOwnTerm: () => boolean;
-  /** The version of the rules that the shop goes by. */
-  rules: () => number;
   /** Members that are connected now. */
   connected: () => Iterable<string>;
   tell: (to: string, aside: Aside) => void;
@@ -151,7 +147,7 @@ export class Succession {
   }
 
   async #succeed(): Promise<void> {
-    const { roster, rules, connected, tell, submit } = this.#ports;
+    const { roster, connected, tell, submit } = this.#ports;
     const signer = this.signer();
     // Without the old key nobody vouches for the new one; whoever has it leads one day, or hands it over.
     if (signer === null) return;
@@ -163,8 +159,7 @@ export class Succession {
       if (memberOf(roster(), peer) !== null)
         tell(peer, { type: 'authorityKey', generation, key: privateKey });
     }
-    const command = { type: 'roster.succeed', generation, certificate } as const;
-    await submit(rules() >= COUNTS_TOMBSTONES ? { ...command, tombstones } : command);
+    await submit({ type: 'roster.succeed', generation, certificate, tombstones });
   }
 
   /** The same with every try, unless somebody was removed since who may have been handed its key. */

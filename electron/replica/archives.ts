@@ -6,7 +6,6 @@
  */
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
 import type { Filed } from '../../shared/domain/tables.ts';
-import { unpacked } from '../../shared/domain/versions.ts';
 import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
 import { jsonBytes } from './json-bytes.ts';
@@ -135,14 +134,14 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
 
   *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
     for (const record of records) {
-      const line = lineOf(this.#name, record);
+      const line = lineOf(record);
       this.#written.set(record, line);
       yield line;
     }
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record.id, this.#written.get(record) ?? lineOf(this.#name, record));
+    this.#addLine(record.id, this.#written.get(record) ?? lineOf(record));
   }
 
   /** Puts back a record of a snapshot that was in no full segment yet. */
@@ -230,16 +229,8 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   }
 
   #record(line: string): Archived[A] {
-    return archivedRecord(this.#name, line);
+    return JSON.parse(line) as Archived[A];
   }
-}
-
-/** @throws SyntaxError where the line is no JSON */
-export function archivedRecord<A extends ArchiveName>(name: A, line: string): Archived[A] {
-  const row = JSON.parse(line) as Archived[A];
-  // An archive of rows is named as their table.
-  if (name === 'activity') return row;
-  return unpacked(name, row) as Archived[A];
 }
 
 /** A record that is in no full segment yet, as the digest counts it. */
@@ -250,9 +241,4 @@ function firstLines(text: string, count: number): string {
   return text.split('\n').slice(0, count).join('\n');
 }
 
-function lineOf<A extends ArchiveName>(name: A, record: Archived[A]): string {
-  if (name === 'activity') return jsonBytes().value(record).text();
-  return jsonBytes()
-    .row(name, record as Archived['jobs' | 'prints'])
-    .text();
-}
+const lineOf = (record: object) => jsonBytes().value(record).text();

@@ -5,7 +5,7 @@ import { MAX_BATCH } from '../../shared/domain/commands.ts';
 import { lean } from '../../shared/domain/lean.ts';
 import { drain } from '../../shared/domain/steps.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
-import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { decodeEnvelope, decodeEnvelopeInSteps } from './envelope.ts';
 import { NewerEntryError } from './errors.ts';
 
@@ -18,25 +18,23 @@ function batch(commands: unknown, envelope: object = {}, body: object = {}): str
 }
 
 /** @returns whether it could be read */
-function expectTheSame(data: string, version = RULES_VERSION): boolean {
-  const atOnce = decodeEnvelope(data, version);
-  expect(drain(decodeEnvelopeInSteps(data, version))).toStrictEqual(atOnce);
+function expectTheSame(data: string): boolean {
+  const atOnce = decodeEnvelope(data);
+  expect(drain(decodeEnvelopeInSteps(data))).toStrictEqual(atOnce);
   return atOnce !== null;
 }
 
 describe('an entry that is read in steps', () => {
   it('takes one for each command of a batch', () => {
-    expect([...decodeEnvelopeInSteps(batch([weigh, weigh, weigh]), RULES_VERSION)]).toHaveLength(3);
+    expect([...decodeEnvelopeInSteps(batch([weigh, weigh, weigh]))]).toHaveLength(3);
   });
 
-  it('is what it is when it is read at once, under any rules', () => {
-    const version = fc.integer({ min: FIRST_VERSION, max: RULES_VERSION });
+  it('is what it is when it is read at once', () => {
     const read = new Set<boolean>();
     fc.assert(
-      fc.property(commandLogs, version, version, (log, v, inForce) => {
-        for (const commands of [log, log.slice(0, 3).map(lean)])
-          read.add(expectTheSame(batch(commands, { v }), inForce));
-        for (const command of log.slice(0, 3)) expectTheSame(batch([], { v }, { command }), inForce);
+      fc.property(commandLogs, (log) => {
+        for (const commands of [log, log.slice(0, 3).map(lean)]) read.add(expectTheSame(batch(commands)));
+        for (const command of log.slice(0, 3)) expectTheSame(batch([], {}, { command }));
       }),
     );
     expect(read.size).toBe(2);
@@ -77,6 +75,6 @@ describe('an entry that is read in steps', () => {
 
   it('stops who does not know its rules', () => {
     const newer = batch([weigh], { v: RULES_VERSION + 1 });
-    expect(() => drain(decodeEnvelopeInSteps(newer, RULES_VERSION))).toThrow(NewerEntryError);
+    expect(() => drain(decodeEnvelopeInSteps(newer))).toThrow(NewerEntryError);
   });
 });

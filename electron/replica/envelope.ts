@@ -4,11 +4,10 @@
  */
 import { z } from 'zod';
 import type { Answer } from '../../shared/domain/answers.ts';
-import { lifted, type OldCommand, OldCommandSchema } from '../../shared/domain/commands-v2.ts';
 import { batchOf, type CommandInput, type SingleCommand } from '../../shared/domain/commands.ts';
 import { compiled, CompiledCommand, CompiledSingle } from '../../shared/domain/compiled.ts';
 import { lean } from '../../shared/domain/lean.ts';
-import { FIRST_VERSION, RULES_VERSION } from '../../shared/domain/versions.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { NewerEntryError, StateError } from './errors.ts';
 
@@ -46,7 +45,7 @@ const run = {
   seq: z.int().positive(),
   low: z.int().positive(),
   key: Key.optional(),
-  /** The name that somebody picked, for people; version 2 passes it over. */
+  /** The name that somebody picked, for people. */
   operator: Operator.optional(),
 };
 const Run = z.object({ ...run, command: LogCommand });
@@ -67,8 +66,7 @@ const stamps = {
 };
 const Envelope = z.object({ ...stamps, body: Body });
 const compiledEnvelope = compiled(Envelope);
-/** `said`: the command as it counts for its key, where that is not the command itself. */
-export type Envelope = z.output<typeof Envelope> & Readonly<{ said?: OldCommand }>;
+export type Envelope = z.output<typeof Envelope>;
 
 /** The envelope of a batch before its commands are read, and the batch afterwards. */
 const UnreadBatch = z.object({
@@ -76,15 +74,6 @@ const UnreadBatch = z.object({
   body: z.object({ ...run, command: z.object({ type: z.literal('batch'), commands: z.array(z.unknown()) }) }),
 });
 const ReadBatch = batchOf(z.custom<SingleCommand>());
-
-/** As a workstation reads it that knows the first rules alone. */
-const OldEnvelope = z.object({
-  ...stamps,
-  body: z.discriminatedUnion('type', [
-    Open,
-    z.object({ ...run, command: z.union([OldCommandSchema, RosterCommand]) }),
-  ]),
-});
 
 /** What a leader is to append. */
 export type Proposal = Exclude<Body, Run> | (Omit<Run, 'command'> & Readonly<{ command: LogInput }>);
@@ -96,7 +85,6 @@ export function encodeEnvelope(
 ): string {
   if (body.type === 'raise') return JSON.stringify({ v: body.to, at, age, body });
   if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
-  // Whoever knows the first rules alone passes over what else it says, and so does everybody while those are in force.
   return JSON.stringify({ v: version, at, age, body: { ...body, command: short(body.command) } });
 }
 
@@ -104,19 +92,18 @@ export function encodeEnvelope(
  * The envelope in a log entry; null if it says that it is of this version, or of none, and is not: then it
  * is passed over, the same on every node.
  *
- * @param version of the rules that the shop goes by: with the first ones, what is said beyond them does not count
  * @throws NewerEntryError where going on would mean to apply something else than newer nodes do
  */
-export function decodeEnvelope(data: string, version: number): Envelope | null {
-  return envelopeOf(decodeJson(data), version);
+export function decodeEnvelope(data: string): Envelope | null {
+  return envelopeOf(decodeJson(data));
 }
 
 /** `decodeEnvelope` in steps: a batch may have a thousand commands, and each is a step. */
-export function* decodeEnvelopeInSteps(data: string, version: number): Generator<undefined, Envelope | null> {
+export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope | null> {
   const value = decodeJson(data);
   refuseNewer(value);
-  const unread = isOld(value, version) ? undefined : UnreadBatch.safeParse(value).data;
-  if (unread === undefined) return envelopeOf(value, version);
+  const unread = UnreadBatch.safeParse(value).data;
+  if (unread === undefined) return envelopeOf(value);
   const commands: SingleCommand[] = [];
   for (const each of unread.body.command.commands) {
     yield;
@@ -128,24 +115,10 @@ export function* decodeEnvelopeInSteps(data: string, version: number): Generator
   return command === undefined ? null : { ...unread, body: { ...unread.body, command } };
 }
 
-function envelopeOf(value: unknown, version: number): Envelope | null {
+function envelopeOf(value: unknown): Envelope | null {
   refuseNewer(value);
-  if (isOld(value, version)) return decodeOld(value);
   const parsed = compiledEnvelope().safeParse(value);
   return parsed.success ? parsed.data : null;
-}
-
-const isOld = (value: unknown, version: number) =>
-  version <= FIRST_VERSION && versionOf(value) <= FIRST_VERSION;
-
-function decodeOld(value: unknown): Envelope | null {
-  const parsed = OldEnvelope.safeParse(value);
-  if (!parsed.success) return null;
-  const { body, ...rest } = parsed.data;
-  if (body.type === 'open') return { ...rest, body };
-  const { command } = body;
-  if (isRosterCommand(command)) return { ...rest, body: { ...body, command } };
-  return { ...rest, body: { ...body, command: lifted(command) }, said: command };
 }
 
 /**
@@ -190,8 +163,8 @@ export type MemberRecord = z.output<typeof MemberRecord>;
 
 /** What the log's first entry says of the shop. */
 export const Founding = z.object({
-  /** The rules that it begins with; absent: the first ones. A workstation that does not know them stops here. */
-  v: z.int().min(FIRST_VERSION).max(RULES_VERSION).optional(),
+  /** The rules that it begins with. A workstation that does not know them stops here. */
+  v: z.int().positive().max(RULES_VERSION),
   clusterId: z.string().min(8).max(64),
   epoch: z.int().nonnegative(),
   shop: z.string().min(1).max(80),

@@ -5,6 +5,7 @@ import { foundingOf } from './founding-of.ts';
 import { Machine } from './machine.ts';
 
 const founding: Founding = {
+  v: 1,
   clusterId: 'f00df00df00d',
   epoch: 0,
   shop: 'Northside',

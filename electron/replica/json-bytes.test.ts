@@ -5,7 +5,6 @@ import { canonical } from '../../shared/domain/canonical.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { Play } from '../../shared/domain/testing/play.ts';
-import { packed } from '../../shared/domain/versions.ts';
 import { jsonBytes } from './json-bytes.ts';
 
 const unit = fc.constantFrom(...['a', ',', '1', ' ', '~', '"', '\\', '\n', '\u007f', '\ud800', 'é', '🖨']);
@@ -54,8 +53,7 @@ it('writes a row without what says nothing', () => {
       const play = new Play();
       for (const command of log) play.try(command);
       for (const table of TABLES)
-        for (const row of play[table].values())
-          expect(jsonBytes().row(table, row).text()).toBe(canonical(packed(table, row)));
+        for (const row of play[table].values()) expect(jsonBytes().value(row).text()).toBe(canonical(row));
     }),
     { numRuns: 60 },
   );

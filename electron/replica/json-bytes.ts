@@ -2,8 +2,6 @@
  * JSON written straight into bytes, for what every node puts into words with every change only to hash it or to pack it. Texts
  * that are put together of pieces leave several times their length for the garbage collector; this leaves nothing.
  */
-import { packedEach } from '../../shared/domain/versions.ts';
-import type { Entities, TableName } from '../../shared/domain/model.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 /** Of the keys of objects: as `canonical` has them, or as `JSON.stringify` does. */
@@ -59,16 +57,6 @@ class JsonBytes {
     else this.#object(value as Fields, order);
     return this;
   }
-
-  /** Adds `packed(table, entity)`, without the object in between. */
-  row<T extends TableName>(table: T, entity: Entities[T]): this {
-    this.#byte(OPEN_OBJECT);
-    packedEach(table, entity, this.#rowField);
-    this.#close(CLOSE_OBJECT);
-    return this;
-  }
-
-  readonly #rowField = (name: string, value: unknown) => this.#field(name, value, 'sorted');
 
   #list(values: readonly unknown[], order: Order): void {
     this.#byte(OPEN_LIST);

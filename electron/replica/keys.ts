@@ -53,22 +53,12 @@ export class Keys {
     this.#sum = sum;
   }
 
-  /**
-   * Runs `apply` unless the key was used before; the same key for another command is refused.
-   * @param earlier what the command would have been under earlier rules: the shop may have been raised in between
-   */
-  once(
-    key: string,
-    command: string,
-    age: number,
-    apply: () => LogAnswer,
-    earlier: () => string | null = () => null,
-  ): Outcome {
+  /** Runs `apply` unless the key was used before; the same key for another command is refused. */
+  once(key: string, command: string, age: number, apply: () => LogAnswer): Outcome {
     this.#expire(age);
     const first = this.#find(this.#newer, key) ?? this.#find(this.#older, key);
     if (first !== undefined) {
-      const isSame = first.command === command || first.command === earlier();
-      return isSame ? { kind: 'answered', answer: first.answer } : { kind: 'keyReused' };
+      return first.command === command ? { kind: 'answered', answer: first.answer } : { kind: 'keyReused' };
     }
     const answer = apply();
     this.restore({ key, command, age, answer });

@@ -4,7 +4,7 @@ import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
 import { type Command, CommandSchema, type SingleCommand } from '../../shared/domain/commands.ts';
 import { TABLES } from '../../shared/domain/model.ts';
-import { packed, RULES_VERSION } from '../../shared/domain/versions.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Entry } from '../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
 import {
@@ -74,8 +74,7 @@ function recount(machine: Machine): string {
   const sum = new HashSum();
   const add = (item: string) => sum.add(hashOf(item));
   const positions = new Map<string, number>();
-  for (const table of TABLES)
-    for (const row of machine.shop[table].values()) add(canonical([table, packed(table, row)]));
+  for (const table of TABLES) for (const row of machine.shop[table].values()) add(canonical([table, row]));
   add(canonical(['version', machine.version]));
   if (machine.founding) add(canonical(['founding', machine.founding]));
   add(canonical(['roster', machine.roster]));
@@ -349,25 +348,19 @@ describe('the state machine', () => {
     expect(text).not.toContain('"p2"');
   });
 
-  it('puts on record who changed who belongs, and since which rules', () => {
-    const filedUnder = (version: number) => {
-      const machine = new Machine();
-      const founded = JSON.stringify({ ...founding, v: version });
-      machine.apply({ ...logOf([])[0]!, payload: { kind: 'configuration', configuration, data: founded } });
-      const rename: Proposal = {
-        ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
-        command: { type: 'roster.rename', id: 'a', name: 'Front desk' },
-      };
-      applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]).slice(1));
-      expect(throughSnapshot(machine).digest).toBe(machine.digest);
-      return machine.shop.archive.activity;
+  it('puts on record who changed who belongs', () => {
+    const machine = new Machine();
+    const rename: Proposal = {
+      ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
+      command: { type: 'roster.rename', id: 'a', name: 'Front desk' },
     };
+    applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]));
+    expect(throughSnapshot(machine).digest).toBe(machine.digest);
     const { members } = founding;
-    expect(filedUnder(5).at(0)).toMatchObject({
+    expect(machine.shop.archive.activity.at(0)).toMatchObject({
       ...{ id: '1', operator: 'Ada', workstation: members[0]?.name, action: 'member.rename' },
       ...{ note: `${members[0]?.name} → Front desk`, changes: [], undoes: null },
     });
-    expect(filedUnder(4).length).toBe(0);
   });
 
   it('keeps the roster: begun by the founding, changed by its commands, led by the configuration', () => {

@@ -5,9 +5,7 @@
  */
 import { type Applied as Done, apply as applyCommand, applyBatch } from '../../shared/domain/apply.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
-import { lowered, type OldCommand } from '../../shared/domain/commands-v2.ts';
 import type { Actor, Meta } from '../../shared/domain/answers.ts';
-import { lean } from '../../shared/domain/lean.ts';
 import type {
   ArchiveName,
   Change,
@@ -17,9 +15,7 @@ import type {
   TableName,
 } from '../../shared/domain/model.ts';
 import { ARCHIVES, TABLES } from '../../shared/domain/model.ts';
-import { raise } from '../../shared/domain/raise.ts';
 import { Tables } from '../../shared/domain/tables.ts';
-import { FIRST_VERSION } from '../../shared/domain/versions.ts';
 import { applyRoster, configured, memberOf, type RosterContext } from '../membership/roster/roster.ts';
 import { deedOf } from '../membership/roster/deeds.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../membership/roster/types.ts';
@@ -36,8 +32,8 @@ import {
   type Founding,
   isRosterCommand,
   type LogAnswer,
-  type LogCommand,
   type Run,
+  short,
 } from './envelope.ts';
 import { StateError } from './errors.ts';
 import { Keys } from './keys.ts';
@@ -90,12 +86,13 @@ export class Machine {
   #term: Term = 0;
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
   #age = 0;
-  #version = FIRST_VERSION;
+  #version = 1;
   #founding: Founding | null = null;
   #roster: Roster = EMPTY_ROSTER;
   #prepared: Prepared | null = null;
 
   constructor() {
+    this.#count('version', this.#version);
     this.#count('roster', EMPTY_ROSTER);
   }
 
@@ -144,7 +141,7 @@ export class Machine {
   *prepare(entry: Entry): Generator<undefined, void> {
     const { index, payload } = entry;
     if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
-    const envelope = yield* decodeEnvelopeInSteps(payload.data, this.#version);
+    const envelope = yield* decodeEnvelopeInSteps(payload.data);
     this.#prepared = { entry, envelope };
     if (envelope?.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
     yield;
@@ -188,7 +185,7 @@ export class Machine {
       }
       case 'command': {
         const prepared = this.#prepared?.entry === entry ? this.#prepared : null;
-        const envelope = prepared ? prepared.envelope : decodeEnvelope(entry.payload.data, this.#version);
+        const envelope = prepared ? prepared.envelope : decodeEnvelope(entry.payload.data);
         this.#advance(entry);
         return envelope === null
           ? nothing(entry)
@@ -204,14 +201,17 @@ export class Machine {
   }
 
   /** @param workedOut where that is known already */
-  #applyEnvelope(index: Index, { at, age, body, said }: Envelope, workedOut?: WorkedOut): Applied {
+  #applyEnvelope(index: Index, { at, age, body }: Envelope, workedOut?: WorkedOut): Applied {
     // A new leader may not have applied its predecessor's last entries when it stamps: age never goes back.
     this.#age = Math.max(this.#age, age);
     if (body.type === 'open') {
       this.#sessions.open(body.session, body.node, this.#age);
       return nothing({ index });
     }
-    if (body.type === 'raise') return { ...nothing({ index }), changes: this.#raise(body.to) };
+    if (body.type === 'raise') {
+      if (body.to > this.#version) this.#setVersion(body.to);
+      return nothing({ index });
+    }
     let done = NO_CHANGES;
     const run = (): LogAnswer => {
       const { command } = body;
@@ -229,22 +229,16 @@ export class Machine {
       return answer;
     };
     const outcome = this.#sessions.once(body.session, body.seq, body.low, this.#age, () =>
-      this.#once(body, said ?? body.command, run, workedOut?.hash),
+      this.#once(body, run, workedOut?.hash),
     );
     const { changes, filings } = done;
     return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
-  /** @param said the command as it counts for its key @param hash of it, where that is known already */
-  #once({ key, command }: Run, said: LogCommand | OldCommand, run: () => LogAnswer, hash?: string): Outcome {
+  /** @param hash of the command, where that is known already */
+  #once({ key, command }: Run, run: () => LogAnswer, hash?: string): Outcome {
     if (key === undefined) return { kind: 'answered', answer: run() };
-    if (isRosterCommand(command) || said !== command)
-      return this.#keys.once(key, commandHash(said), this.#age, run);
-    const earlier = () => {
-      const old = lowered(command);
-      return old && commandHash(old);
-    };
-    return this.#keys.once(key, hash ?? commandHash(lean(command)), this.#age, run, earlier);
+    return this.#keys.once(key, hash ?? commandHash(short(command)), this.#age, run);
   }
 
   #metaOf(index: Index, at: number, run: Run): Meta {
@@ -258,8 +252,8 @@ export class Machine {
   }
 
   /** Puts on record what somebody did about who belongs. @param after the roster that comes of it */
-  #fileDeed(after: Roster, command: RosterCommand, { at, actor, version }: Meta): readonly Filing[] {
-    const deed = version > 4 ? deedOf(this.#roster, after, command) : null;
+  #fileDeed(after: Roster, command: RosterCommand, { at, actor }: Meta): readonly Filing[] {
+    const deed = deedOf(this.#roster, after, command);
     if (deed === null) return [];
     const { action, about, at: workstation } = deed;
     const who = workstation === undefined ? actor : { operator: '', workstation };
@@ -276,25 +270,15 @@ export class Machine {
     this.#tables.commit(changes, filings);
   }
 
-  /** Goes over to those rules, if they are newer. */
-  #raise(to: number): readonly Change[] {
-    if (to <= this.#version) return [];
-    const changes = raise(this.#tables, this.#version, to);
-    this.#commit(changes);
-    this.#setVersion(to);
-    return changes;
-  }
-
-  /** The first rules are no item of the digest: the records of a shop that goes by them were counted without. */
   #setVersion(version: number): void {
     this.#version = version;
-    if (version > FIRST_VERSION) this.#count('version', version);
+    this.#count('version', version);
   }
 
   #setFounding(founding: Founding): void {
     this.#founding = founding;
     this.#count('founding', founding);
-    if ((founding.v ?? FIRST_VERSION) > this.#version) this.#setVersion(founding.v ?? FIRST_VERSION);
+    if (founding.v > this.#version) this.#setVersion(founding.v);
     this.#setRoster(rosterOf(founding));
   }
 

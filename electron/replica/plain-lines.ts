@@ -6,7 +6,6 @@
 import { z } from 'zod';
 import { TABLES, type TableName } from '../../shared/domain/model.ts';
 import { SHAPES } from '../../shared/domain/shapes.ts';
-import { mayLack } from '../../shared/domain/versions.ts';
 import type { WrittenKey } from './keys.ts';
 
 /** A condition that is not known here is not passed over. */
@@ -59,7 +58,7 @@ function rowPattern(table: TableName): RegExp {
   const { properties = {} } = z.toJSONSchema(z.strictObject(shape), { io: 'input' });
   const patterns = fields.map((name) => {
     const value = patternOf(properties[name] as Described);
-    return String.raw`(?:"${name}":(?:${value})(?:,(?!\})|(?=\})))${mayLack(table, name) ? '?' : ''}`;
+    return String.raw`(?:"${name}":(?:${value})(?:,(?!\})|(?=\})))`;
   });
   return new RegExp(String.raw`^\["${table}",\{${patterns.join('')}\}\]$`);
 }

@@ -13,7 +13,7 @@ import {
   type TableName,
 } from '../../shared/domain/model.ts';
 import { SHAPES } from '../../shared/domain/shapes.ts';
-import { FIRST_VERSION, mayLack, RULES_VERSION, unpacked } from '../../shared/domain/versions.ts';
+import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { Roster } from '../membership/roster/types.ts';
 import type { FrozenArchive } from './archives.ts';
 import { Founding, type LogAnswer } from './envelope.ts';
@@ -27,20 +27,9 @@ const whole = z.int().nonnegative();
 const text = z.string();
 const texts = z.array(text).readonly();
 
-/** Rows as they are written: what came after the first version may be missing, and is where it says nothing. */
 const rows = Object.fromEntries(
-  TABLES.map((table) => [
-    table,
-    z.strictObject(
-      Object.fromEntries(
-        Object.entries<z.ZodType>(SHAPES[table]).map(([field, schema]) => [
-          field,
-          mayLack(table, field) ? z.exactOptional(schema) : schema,
-        ]),
-      ),
-    ),
-  ]),
-) as unknown as Record<TableName, z.ZodType<object>>;
+  TABLES.map((table) => [table, z.strictObject(SHAPES[table])]),
+) as unknown as Record<TableName, z.ZodType<Entities[TableName]>>;
 
 /** Every refusal is a code with parameters; which there are, is the domain's to know. */
 const refusal = z.strictObject({
@@ -72,13 +61,12 @@ const session: z.ZodType<SessionRecord> = z.strictObject({
 const key: z.ZodType<KeyRecord> = z.strictObject({ key: text, command: text, age: z.number(), answer });
 const header = z.strictObject({
   /** Of the rules that the shop goes by, and so of the records below: they are strict, and what is unknown is refused. */
-  v: z.int().min(FIRST_VERSION).max(RULES_VERSION),
+  v: z.int().positive().max(RULES_VERSION),
   index: whole,
   term: whole,
   configuration: z.strictObject({
     voters: z.array(text).readonly(),
-    /** Absent in what versions before joint configurations wrote. */
-    outgoing: z.array(text).readonly().default([]),
+    outgoing: z.array(text).readonly(),
     learners: z.array(text).readonly(),
   }),
   age: z.number().nonnegative(),
@@ -128,8 +116,7 @@ export function parseRecord(line: string, isSound = false): StateRecord {
   }
   if (kind === 'archived') return { kind, ...checked(archived, kind, value) };
   if (!isTable(kind)) throw new StateError(`a snapshot has a record of the unknown kind "${kind}"`);
-  const row = isSound ? (value as object) : checked(rows[kind], kind, value);
-  const entity: Entities[TableName] = unpacked(kind, row);
+  const entity = isSound ? (value as Entities[TableName]) : checked(rows[kind], kind, value);
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }

@@ -5,8 +5,7 @@
 import { crc32 } from 'node:zlib';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName } from '../../shared/domain/model.ts';
-import { FIRST_VERSION } from '../../shared/domain/versions.ts';
-import { archivedItem, archivedRecord } from './archives.ts';
+import { archivedItem } from './archives.ts';
 import { hashOf, HashSum } from './digest.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
@@ -81,7 +80,7 @@ export class Recount {
         return this.#takeSegment(known);
       }
       case 'archived':
-        archivedRecord(record.archive, record.line);
+        JSON.parse(record.line);
         this.#open.add(record.archive);
         return this.#count(archivedItem(record.archive, this.#filed[record.archive]++, record.line));
     }
@@ -121,9 +120,8 @@ export class Recount {
 
 /** What there is once in a state, as the digest counts it: `Machine` adds the same bit by bit. */
 function headerItems({ v, founding, roster }: Header): readonly string[] {
-  const version = Math.max(v, founding?.v ?? FIRST_VERSION);
   return [
-    ...(version > FIRST_VERSION ? [canonical(['version', version])] : []),
+    canonical(['version', v]),
     ...(founding === null ? [] : [canonical(['founding', founding])]),
     canonical(['roster', roster]),
   ];

@@ -16,16 +16,13 @@
  * One of them failing stops the node: it answers what waits, leaves the others, and says why.
  */
 import type { Answer } from '../../shared/domain/answers.ts';
-import { lowered } from '../../shared/domain/commands-v2.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
-import { rulesToUndo } from '../../shared/domain/undo.ts';
-import { FIRST_VERSION } from '../../shared/domain/versions.ts';
 import type { Address } from '../links/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import type { Aside } from '../membership/asides.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
-import { type AnswerTo, encodeEnvelope, isRosterCommand, type LogInput, type Proposal } from './envelope.ts';
+import { type AnswerTo, encodeEnvelope, type LogInput, type Proposal } from './envelope.ts';
 import { Leadership } from './leadership.ts';
 import { type Meters, NO_METERS } from './meters.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
@@ -58,8 +55,6 @@ export type Reconfiguration = Readonly<{
 
 /** The reference of what nobody waits for; proposals count theirs from 1. */
 const NO_REF = 0;
-
-const TOO_NEW: Answer = { ok: false, refusal: { code: 'tooNew', params: {} } };
 
 export class Replica {
   readonly #options: ReplicaOptions;
@@ -167,17 +162,7 @@ export class Replica {
   /** Rejects with NotApplied, OutcomeUnknown or KeyUsedOtherwise. */
   submit<C extends LogInput>(command: C, by: By = {}): Promise<AnswerTo<C>> {
     if (this.#halted) return Promise.reject(stopping());
-    // Not even asked for: workstations that do not know it would pass it over, and nobody would be answered.
-    if (this.#isTooNew(command)) return Promise.resolve(TOO_NEW as AnswerTo<C>);
     return this.#parts.outbox.submit(command, by);
-  }
-
-  /** Whether the shop's rules do not know it yet. */
-  #isTooNew(input: LogInput): boolean {
-    if (isRosterCommand(input)) return false;
-    if (this.rules === FIRST_VERSION) return lowered(input) === null;
-    const { activity } = this.shop.archive;
-    return input.type === 'activity.undo' && rulesToUndo(input.id, (id) => activity.get(id)) > this.rules;
   }
 
   /** What was answered to changes of the records under keys that begin so, as applied here, by the rest of the key. */

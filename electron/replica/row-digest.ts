@@ -65,5 +65,5 @@ export function rowItem<T extends TableName>(table: T, entity: Entities[T]): str
 }
 
 function written<T extends TableName>(table: T, entity: Entities[T]) {
-  return jsonBytes().raw('[').value(table).raw(',').row(table, entity).raw(']');
+  return jsonBytes().raw('[').value(table).raw(',').value(entity).raw(']');
 }

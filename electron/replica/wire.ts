@@ -1,6 +1,5 @@
 /** What replicas say to each other over a link: Raft's messages, forwarded writes, status and digests. */
 import { z } from 'zod';
-import { FIRST_VERSION } from '../../shared/domain/versions.ts';
 import { Aside } from '../membership/asides.ts';
 import { parseRaftMessage } from '../links/messages.ts';
 import type { Message } from '../raft/types.ts';
@@ -26,8 +25,6 @@ export function runOf(session: string, { seq, low, command, key, operator }: For
 
 /** Writes in one message: with every field as long as it may be, at four bytes a character, they fit into the links' largest frame. */
 export const FORWARD_WRITES = 80;
-/** As many are taken: earlier versions, whose commands were shorter, send them. */
-const TAKEN_WRITES = 128;
 
 /** A cancelled job may name 200 prints; with so many it is still shorter than the longest new job. */
 const SHORT_PRINTS = 32;
@@ -62,13 +59,13 @@ const Wire = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('forward'),
     session: SessionId,
-    writes: z.array(Forwarded).min(1).max(TAKEN_WRITES),
+    writes: z.array(Forwarded).min(1).max(FORWARD_WRITES),
   }),
   /** These sendings were not appended, for certain. */
   z.object({
     type: z.literal('refused'),
     session: SessionId,
-    writes: z.array(Refused).min(1).max(TAKEN_WRITES),
+    writes: z.array(Refused).min(1).max(FORWARD_WRITES),
   }),
   /** How this replica is; told to every peer with each change, and now and then (`news.ts`). */
   z.object({
@@ -77,15 +74,15 @@ const Wire = z.discriminatedUnion('type', [
     last: z.int().nonnegative(),
     /** Its disk has forgotten something that it has not got back yet. */
     damaged: z.boolean(),
-    /** It holds committed entries that the leader lacks, and takes no others; earlier versions do not tell. */
-    forked: z.boolean().default(false),
-    /** Its disk does not finish a write; earlier versions do not tell. */
-    stalled: z.boolean().default(false),
+    /** It holds committed entries that the leader lacks, and takes no others. */
+    forked: z.boolean(),
+    /** Its disk does not finish a write. */
+    stalled: z.boolean(),
     /** The newest rules that its program knows. */
-    rules: z.int().positive().default(FIRST_VERSION),
-    /** What its clock says, for people only; earlier versions do not tell. */
-    wall: z.number().nullable().default(null),
-    /** It does not know the same of the receiver, and wants to be told; earlier versions neither ask nor answer. */
+    rules: z.int().positive(),
+    /** What its clock says, for people only. */
+    wall: z.number().nullable(),
+    /** It does not know the same of the receiver, and wants to be told. */
     asks: z.boolean().optional(),
   }),
   /** What its state amounted to (`agreement.ts`), oldest first; `all` that it can tell, or a further one. */

@@ -2,7 +2,6 @@
 import type { Draft } from './draft.ts';
 import type { TableName } from './model.ts';
 import type { Id } from './text.ts';
-import { packed, unpacked } from './versions.ts';
 
 export type Told = Exclude<TableName, 'counters' | 'demands'>;
 type Fields = Readonly<Record<string, unknown>>;
@@ -31,18 +30,18 @@ export function told(draft: Draft): readonly ActivityChange[] {
     if (table === 'counters' || table === 'demands') continue;
     const after = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
     if (after === undefined) continue;
-    if (before === undefined)
-      changes.push({ after: packed(table, after, DERIVED[table]), before: null, id, table });
+    if (before === undefined) changes.push({ after: withoutDerived(table, after), before: null, id, table });
     else changes.push(...difference(table, id, before, after));
   }
   return changes;
 }
 
-/** What a change left: the fields that it changed, or all of a new record, of which only those are filed that say something. */
-export function leftAs({ table, before, after }: ActivityChange): readonly (readonly [string, unknown])[] {
-  if (after === null) return [];
-  if (before !== null) return Object.entries(after);
-  return Object.entries(unpacked(table, after)).filter(([name]) => !DERIVED[table].has(name));
+const withoutDerived = (table: Told, entity: object): Fields =>
+  Object.fromEntries(Object.entries(entity).filter(([name]) => !DERIVED[table].has(name)));
+
+/** The values that a change left behind: the changed fields, or all fields of a new record. */
+export function leftAs({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
+  return Object.entries(after ?? {});
 }
 
 /** What differs between two states of a record; nothing where nothing that is told does. */

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { DERIVED } from './activity.ts';
 import type { Answer } from './answers.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
@@ -19,7 +18,6 @@ import { COLOURS, commandLogs, hesitantLogs, MATERIALS } from './testing/command
 import { eventfulLogs } from './testing/one-job.ts';
 import { isUndoable } from './undo.ts';
 import { freeByColour, overdraft, recount } from './testing/recount.ts';
-import { unpacked } from './versions.ts';
 
 const NAMEABLE = MATERIALS.flatMap((material) =>
   [null, ...COLOURS].map((colour) => [material, colour] as const),
@@ -203,12 +201,7 @@ describe('after every command', () => {
             expect(known === undefined).toBe(before === null);
             for (const [name, value] of Object.entries(before ?? {}))
               expect([name, known?.[name]]).toEqual([name, value]);
-            const made = Object.entries(before === null ? unpacked(table, after as object) : {});
-            const whole =
-              before === null
-                ? Object.fromEntries(made.filter(([name]) => !DERIVED[table].has(name)))
-                : after;
-            mirror.set(`${table}/${id}`, { ...known, ...whole });
+            mirror.set(`${table}/${id}`, { ...known, ...after });
           }
         }
         for (const [key, fields] of mirror) {

@@ -33,26 +33,26 @@ export type Applied = Readonly<{ answer: Answer; changes: readonly Change[]; fil
 export function apply(state: State, command: Command, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   const draft = new Draft(state);
-  return amount(draft, doOne(draft, command, meta), meta);
+  return amount(draft, doOne(draft, command, meta));
 }
 
 /** `apply` for a batch, in steps, one a command: `state` has to stay as it is until the last. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
   const draft = new Draft(state);
-  return amount(draft, yield* doAll(draft, batch, meta), meta);
+  return amount(draft, yield* doAll(draft, batch, meta));
 }
 
 /** What a draft comes to, now that it is known how it was answered. */
-function amount(draft: Draft, answer: Answer, { version }: Meta): Applied {
+function amount(draft: Draft, answer: Answer): Applied {
   if (!answer.ok) return { answer, changes: [], filings: [] };
-  if (version > 2) fileFinishedJobs(draft);
+  fileFinishedJobs(draft);
   return { answer, changes: draft.changes(), filings: draft.filings() };
 }
 
 function doOne(draft: Draft, command: SingleCommand, meta: Meta): Answer {
   draft.mark();
   const answer = decide(draft, command, meta);
-  if (answer.ok && meta.version > 2) fileActivity(draft, command, meta);
+  if (answer.ok) fileActivity(draft, command, meta);
   return answer;
 }
 

@@ -1,7 +1,6 @@
 /**
  * What was said of a print cannot be taken back where grams were booked in between that go by it: the print would name one
- * spool, and its grams be gone from another. What came in between has to be taken back first. The rules before version 6
- * forgot that.
+ * spool, and its grams be gone from another. What came in between has to be taken back first.
  */
 import type { ActivityChange } from './activity.ts';
 import type { Print } from './model.ts';

@@ -13,7 +13,7 @@ import { same } from './activity.ts';
 import type { Id } from './text.ts';
 import { fresh } from './versions.ts';
 
-/** Ranks of jobs that were made since there is a queue: above any time of day of those before, in the log's order. */
+/** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
 /** Of several in one entry each has its own, in their order: more than there can be of them (`MAX_BATCH`). */
 const RANKS_AN_ENTRY = 1_024;
@@ -29,7 +29,7 @@ function placeOrder(
   draft: Draft,
   chosen: Id | undefined,
   order: Order,
-  { at, index, version, position = 0 }: Meta,
+  { at, index, position = 0 }: Meta,
 ): Answer {
   const unfit = namesUnfit(draft, order);
   if (unfit !== null) return unfit;
@@ -41,7 +41,7 @@ function placeOrder(
     createdAt: at,
     completedAt: null,
     orderDueAt: order.dueAt,
-    ...(version > 2 && { rank: FIRST_RANK + index + position / RANKS_AN_ENTRY }),
+    rank: FIRST_RANK + index + position / RANKS_AN_ENTRY,
   });
   const refusal = promiseMore(draft, job, promisedMg(job));
   if (refusal !== null) return refusal;
@@ -131,12 +131,12 @@ const given = (fields: Partial<Job>): Partial<Job> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
 
 /** Puts the job that is wanted in place of the one before, with its promises. */
-function remake(draft: Draft, job: Job, wanted: Job, { at, version }: Meta): Answer {
+function remake(draft: Draft, job: Job, wanted: Job, { at }: Meta): Answer {
   if (wanted.copies < Math.max(1, wanted.done + wanted.running))
     return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: wanted.done + wanted.running } });
   const renamed = wanted.printer !== job.printer || wanted.spool !== job.spool;
-  // Its spool may be thrown away once its last copy prints from another. The rules before version 6 forgot that.
-  const asksMore = version > 5 && promisedMg(wanted) > promisedMg(job);
+  // Its spool may be thrown away once its last copy prints from another.
+  const asksMore = promisedMg(wanted) > promisedMg(job);
   const unfit = renamed || asksMore ? namesUnfit(draft, wanted) : null;
   if (unfit !== null) return unfit;
   promise(draft, job, -promisedMg(job));

@@ -2,7 +2,6 @@
  * What a shop keeps: its entities, whole and immutable. An entity is replaced, never mutated.
  * Units are in the names; grams are integer milligrams inside, lengths integer micrometres or millimetres;
  * times are epoch milliseconds of the leader's wall clock, for people only (order is the log's index).
- * Which of the fields came with which version of the rules: `versions.ts`.
  */
 import type { ActivityChange } from './activity.ts';
 import type { FreeGrams } from './free-grams.ts';

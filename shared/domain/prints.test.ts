@@ -231,8 +231,8 @@ describe('a shop that is short', () => {
 });
 
 describe('a job that prints on after its spool was thrown away', () => {
-  const printingOn = (version?: number) =>
-    new Play(version).do(
+  const printingOn = () =>
+    new Play().do(
       ...[printer('P1'), spool('S1'), spool('S2'), job('A', { spool: 'S1' }), start('A')],
       { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 },
       { type: 'spool.retire', id: 'S1' },
@@ -246,17 +246,13 @@ describe('a job that prints on after its spool was thrown away', () => {
     expect(play.spool('S1').reservedMg).toBe(100 * G);
   });
 
-  it('may have fewer of those that the rules of before gave it', () => {
-    const play = printingOn(5).do({ ...twice, copies: 3 });
-    play.raise().do(twice);
-    expect(play.spool('S1').reservedMg).toBe(100 * G);
-  });
-
-  it('takes their grams along to a spool like it when it is tried again', () => {
-    const play = printingOn(5).do(twice);
-    play.raise().do({ type: 'job.fail', id: 'A' });
+  it('leaves nothing reserved on the retired spool when it is retried', () => {
+    const play = printingOn();
+    play.try(twice);
+    play.do({ type: 'job.fail', id: 'A' });
     expect(play.spool('S1').reservedMg).toBe(0);
-    expect([...play.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 200 * G }]);
+    expect([...play.demands.values()]).toMatchObject([{ material: 'PLA', reservedMg: 100 * G }]);
+    expect(play.do({ type: 'job.cancel', id: 'A' }).demands.size).toBe(0);
   });
 });
 
@@ -313,8 +309,8 @@ describe('a weighing while a print runs', () => {
   const weigh = (grams: number, id = 'S1') => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
   const HOUR_MS = 3_600_000;
   /** A job of 100 g in ten hours, six of which have passed. */
-  const printing = (version?: number) =>
-    new Play(version)
+  const printing = () =>
+    new Play()
       .do(printer('P1'), printer('P2'), spool('S1'), spool('S2'), job('A', { estimateSeconds: 36_000 }))
       .do(start('A'))
       .pass(6 * HOUR_MS);
@@ -389,13 +385,11 @@ describe('a weighing while a print runs', () => {
     expect(play.job('A')).toMatchObject({ status: 'Queued', running: 0 });
   });
 
-  it('tells nothing of one of two prints, nor without an estimate, nor by earlier rules', () => {
+  it('tells nothing of one of two prints, nor without an estimate', () => {
     const two = printing().do(job('B'), { ...start('B', 'S1', 'P2'), anyway: true }, weigh(940));
     expect(grams(two)).toEqual([940, 200, 200]);
     const unsaid = shop().do(job('A'), start('A'), weigh(940));
     expect(grams(unsaid)).toEqual([940, 100, 100]);
-    const before = printing(4).do(weigh(940), { type: 'job.finish', id: 'A' });
-    expect(grams(before)[0]).toBe(840);
   });
 });
 

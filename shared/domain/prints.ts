@@ -14,10 +14,10 @@ import { weighedMg } from './weighed.ts';
 export const plannedMg = (print: Pick<Print, 'plannedMg'>, job: Pick<Job, 'weightMg'>) =>
   print.plannedMg ?? job.weightMg;
 
-/** The copies of a job that are being printed, as they began; before version 4 of the rules as their records lay. */
-export function runningPrints(draft: Draft, job: Job, version: number): readonly Print[] {
+/** The copies of a job that are being printed, in the order they started. */
+export function runningPrints(draft: Draft, job: Job): readonly Print[] {
   const running = [...draft.printsOf(job.id)].filter(({ outcome }) => outcome === 'running');
-  return version > 3 ? running.sort(asBegun) : running;
+  return running.sort(asBegun);
 }
 
 /** As their ids are counted up. */
@@ -41,8 +41,8 @@ export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
 
 /** The running print that is meant, or why none is. */
-function runningPrint(draft: Draft, job: Job, asked: Id | undefined, { version }: Meta): Print | Answer {
-  const running = runningPrints(draft, job, version);
+function runningPrint(draft: Draft, job: Job, asked: Id | undefined): Print | Answer {
+  const running = runningPrints(draft, job);
   if (asked !== undefined) {
     const print = running.find(({ id }) => id === asked);
     return print ?? refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: asked } });
@@ -59,7 +59,7 @@ function end(
   job: Job,
   print: Print,
   { outcome, usedMg }: Readonly<{ outcome: Exclude<Print['outcome'], 'running'>; usedMg: number }>,
-  { at, version }: Meta,
+  { at }: Meta,
 ): void {
   const spool = draft.get('spools', print.spool);
   const bookedMg = Math.min(Math.max(0, usedMg - weighedMg(print)), spool?.remainingMg ?? 0);
@@ -67,12 +67,11 @@ function end(
   const printer = draft.get('printers', print.printer);
   if (printer !== undefined) {
     // Something is on its plate now, unless it went to be mended with it.
-    const state = version > 2 && printer.state === 'ready' ? 'plate' : printer.state;
+    const state = printer.state === 'ready' ? 'plate' : printer.state;
     draft.put('printers', { ...printer, print: null, state });
   }
-  // What it was to be given is told to whoever takes its end back (`rewind.ts`).
-  const planned = print.plannedMg === null || version > 3 ? {} : { plannedMg: 0 };
-  draft.put('prints', { ...print, ...planned, endedAt: at, outcome, usedMg: print.usedMg + bookedMg });
+  // `plannedMg` is kept so that undoing the end can reserve it again.
+  draft.put('prints', { ...print, endedAt: at, outcome, usedMg: print.usedMg + bookedMg });
 }
 
 /** Takes grams off a spool, and what was promised of it to the print that took them. */
@@ -100,7 +99,7 @@ export const wholeMg = (print: Taking, job: Pick<Job, 'weightMg'>) =>
 export const finishJob: Rule<'job.finish'> = (draft, body, meta) => {
   const job = openJob(draft, body.id, ['Running'], 'Done');
   if (isAnswer(job)) return job;
-  const print = runningPrint(draft, job, body.print, meta);
+  const print = runningPrint(draft, job, body.print);
   if (isAnswer(print)) return print;
   end(draft, job, print, { outcome: 'done', usedMg: body.usedMg ?? wholeMg(print, job) }, meta);
   settle(draft, { ...job, done: job.done + 1, running: job.running - 1 }, meta.at);
@@ -110,7 +109,7 @@ export const finishJob: Rule<'job.finish'> = (draft, body, meta) => {
 export const failJob: Rule<'job.fail'> = (draft, body, meta) => {
   const job = openJob(draft, body.id, ['Running'], 'Queued');
   if (isAnswer(job)) return job;
-  const print = runningPrint(draft, job, body.print, meta);
+  const print = runningPrint(draft, job, body.print);
   if (isAnswer(print)) return print;
   end(draft, job, print, { outcome: 'failed', usedMg: body.usedMg }, meta);
   const after = { ...job, failed: job.failed + 1, running: job.running - 1 };
@@ -123,8 +122,7 @@ export const failJob: Rule<'job.fail'> = (draft, body, meta) => {
   if (body.retry && named?.retired === true && kind !== undefined) {
     // Its spool was thrown away meanwhile: one like it will do.
     const freed = { ...after, spool: null, material: kind.material, colour: kind.colour };
-    // The rules before version 6 let other copies wait for such a spool, and left their grams promised there.
-    const waitedMg = meta.version > 5 ? promisedMg(job) : 0;
+    const waitedMg = promisedMg(job);
     promise(draft, job, -waitedMg);
     promise(draft, freed, waitedMg + job.weightMg);
     settle(draft, freed, meta.at);
@@ -139,7 +137,7 @@ export const failJob: Rule<'job.fail'> = (draft, body, meta) => {
 export const cancelJob: Rule<'job.cancel'> = (draft, body, meta) => {
   const job = openJob(draft, body.id, ['Queued', 'Running'], 'Cancelled');
   if (isAnswer(job)) return job;
-  const running = runningPrints(draft, job, meta.version);
+  const running = runningPrints(draft, job);
   const stranger = body.used.find(({ print }) => !running.some(({ id }) => id === print));
   if (stranger !== undefined)
     return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: stranger.print } });
@@ -158,10 +156,10 @@ function usedBy({ id }: Print, { used }: CommandBody<'job.cancel'>): number {
 export const MAX_SPOOL_CHANGES = 32;
 
 /** The spool ran out, or was the wrong one: the rest comes from another, which has to have it to spare. */
-export const changeSpool: Rule<'job.changeSpool'> = (draft, body, meta) => {
+export const changeSpool: Rule<'job.changeSpool'> = (draft, body) => {
   const job = openJob(draft, body.id, ['Running'], 'Running');
   if (isAnswer(job)) return job;
-  const print = runningPrint(draft, job, body.print, meta);
+  const print = runningPrint(draft, job, body.print);
   if (isAnswer(print)) return print;
   const [from, to] = [draft.get('spools', print.spool), draft.get('spools', body.spool)];
   if (from === undefined) return notFound('spools', print.spool);
@@ -169,10 +167,10 @@ export const changeSpool: Rule<'job.changeSpool'> = (draft, body, meta) => {
   if (to.retired) return retired('spools', to.id);
   if (to.id === from.id)
     return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: to.id } });
-  // Somebody would have had to take it out there. The rules before version 5 forgot that.
-  if (meta.version > 4 && to.printingMg > 0 && to.printer !== null && to.printer !== print.printer)
+  // Somebody would have had to take it out there.
+  if (to.printingMg > 0 && to.printer !== null && to.printer !== print.printer)
     return refuse({ code: 'printing', params: { kind: 'spool', id: to.id } });
-  if (meta.version > 9 && print.earlier.length >= MAX_SPOOL_CHANGES)
+  if (print.earlier.length >= MAX_SPOOL_CHANGES)
     return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes: print.earlier.length } });
   const planned = plannedMg(print, job);
   const usedMg = body.usedMg ?? wholeMg(print, job);
@@ -191,7 +189,7 @@ export const changeSpool: Rule<'job.changeSpool'> = (draft, body, meta) => {
     usedMg: print.usedMg + bookedMg,
   });
   const [reel, printer] = [draft.get('spools', to.id), draft.get('printers', print.printer)];
-  if (reel && printer && meta.version > 2) replace(draft, from.id, reel, printer);
+  if (reel && printer) replace(draft, from.id, reel, printer);
   return accept(job.id);
 };
 

@@ -6,14 +6,8 @@ import { OVERDONE } from './testing/overdone.ts';
 import { job, Play, printer, spool } from './testing/play.ts';
 
 const G = 1_000;
-const shop = (version?: number) =>
-  new Play(version).do(
-    printer('P1'),
-    printer('P2'),
-    spool('S1'),
-    spool('S2', { location: 'Shelf' }),
-    job('A'),
-  );
+const shop = () =>
+  new Play().do(printer('P1'), printer('P2'), spool('S1'), spool('S2', { location: 'Shelf' }), job('A'));
 const start = (id: string, from = 'S1', on = 'P1') =>
   ({ type: 'job.start', id, printer: on, spool: from }) as const;
 const finish = (id: string) => ({ type: 'job.finish', id }) as const;
@@ -247,12 +241,6 @@ describe('is not taken back', () => {
   ])('%s', (_what, log, kind) => {
     const lastAnswer = (play: Play) => log.map((input) => play.pass(1_000).try(input)).at(-1);
     expect(lastAnswer(new Play())).toMatchObject({ refusal: { code: 'changedSince', params: { kind } } });
-    expect(lastAnswer(new Play(8))).toMatchObject({ ok: true });
-  });
-
-  it('an edit of a number that earlier rules left, and that nobody could enter', () => {
-    const play = new Play(8).do(...OVERDONE.tooManyCopies, { type: 'job.edit', id: 'J', copies: 5 });
-    expect(play.refusal(undo(play))).toMatchObject({ code: 'notUndoable' });
   });
 
   it('another spool, once the one before was thrown away', () => {
@@ -271,10 +259,5 @@ describe('is not taken back', () => {
     for (let made = 0; made <= RECENT_JOBS; made += 1)
       play.do(job(`X${made}`), { type: 'job.cancel', id: `X${made}` });
     expect(play.refusal(undo(play, finished))).toMatchObject({ code: 'notUndoable' });
-  });
-
-  it('anything of this in a shop with a workstation that does not know it yet', () => {
-    const play = shop(3).do(start('A'));
-    expect(play.refusal(undo(play))).toMatchObject({ code: 'notUndoable' });
   });
 });

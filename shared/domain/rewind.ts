@@ -47,7 +47,7 @@ export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | n
   const changed = changes.find((change) => !isAsLeft(change, read));
   if (changed !== undefined)
     return refuse({ code: 'changedSince', params: { kind: KINDS[changed.table], id: changed.id } });
-  const booked = meta.version > 5 ? bookedSince(changes, (one) => draft.get('prints', one)) : undefined;
+  const booked = bookedSince(changes, (one) => draft.get('prints', one));
   if (booked !== undefined) return refuse({ code: 'changedSince', params: { kind: 'print', id: booked } });
   return job === null ? plateAgain(draft, activity) : jobAgain(draft, job, changes, meta);
 }
@@ -103,20 +103,20 @@ function jobAgain(draft: Draft, job: Job, changes: readonly ActivityChange[], me
   const change = changes.find(({ table }) => table === 'jobs');
   const again = change === undefined ? job : jobBefore(job, change, meta.at);
   if (again === null) return refuse({ code: 'over', params: { job: job.id } });
-  // They may have been edited since. The rules before version 9 forgot that there can be too few of them, and too many.
-  if (meta.version > 8 && again.copies !== job.copies && !Copies.safeParse(again.copies).success)
+  // They may have been edited since.
+  if (again.copies !== job.copies && !Copies.safeParse(again.copies).success)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
-  const before = { job, prints: runningPrints(draft, job, meta.version) };
+  const before = { job, prints: runningPrints(draft, job) };
   discount(draft, before);
-  for (const each of changes) putBack(draft, each, job, meta);
-  const overdrawn = meta.version > 8 ? changes.find((each) => isOverdrawn(draft, each)) : undefined;
+  for (const each of changes) putBack(draft, each, job);
+  const overdrawn = changes.find((each) => isOverdrawn(draft, each));
   if (overdrawn !== undefined)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: overdrawn.id } });
   putSpoolsBack(draft, changes, meta);
-  return recount(draft, again, before, meta.version);
+  return recount(draft, again, before);
 }
 
-/** Whether it is of a print that has now taken less in all than from its earlier spools. The rules before version 9 left it so. */
+/** Whether it is of a print that has now taken less in all than from its earlier spools. */
 function isOverdrawn(draft: Draft, { table, id }: ActivityChange): boolean {
   const print = table === 'prints' ? draft.get('prints', id) : undefined;
   return print !== undefined && weighedMg(print) < 0;
@@ -137,7 +137,7 @@ function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
 }
 
 /** A record but for the job's, and for where a spool is. A print that never began is over as it does. */
-function putBack(draft: Draft, { table, id, before }: ActivityChange, job: Job, { version }: Meta): void {
+function putBack(draft: Draft, { table, id, before }: ActivityChange, job: Job): void {
   if (table === 'printers') edit(draft, 'printers', id, before ?? {});
   if (table === 'spools' && before !== null && 'remainingMg' in before)
     edit(draft, 'spools', id, { remainingMg: Number(before.remainingMg) });
@@ -147,26 +147,18 @@ function putBack(draft: Draft, { table, id, before }: ActivityChange, job: Job, 
     ...print,
     ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, usedMg: 0 }),
   };
-  draft.put('prints', { ...again, plannedMg: plannedAgain(print, again, job, version) });
+  draft.put('prints', { ...again, plannedMg: plannedAgain(print, again, job) });
 }
 
-/** What a print is still promised from its spool. One that ended by the rules before version 4 does not say it any more. */
-function plannedAgain(print: Print, again: Print, { weightMg }: Job, version: number): number | null {
+/** What a print is still promised from its spool. */
+function plannedAgain(print: Print, again: Print, { weightMg }: Job): number | null {
   if (print.plannedMg === null || again.outcome !== 'running') return print.plannedMg;
-  if (version < 5) return plannedBefore(print, again, weightMg);
   if (print.outcome === 'running') {
     // More was taken than planned where nothing is left of it.
     const wholeMg = print.plannedMg === 0 ? weightMg : print.plannedMg + print.usedMg;
     return Math.max(0, wholeMg - again.usedMg);
   }
   return print.plannedMg === 0 && again.usedMg === 0 ? weightMg : print.plannedMg;
-}
-
-/** The rules before version 5 forgot that all may have been booked by its end, and more than was planned. */
-function plannedBefore({ plannedMg, earlier }: Print, again: Print, weightMg: number): number {
-  const givenMg = (spools: Print['earlier']) => spools.reduce((sum, { usedMg }) => sum + usedMg, 0);
-  const wholeMg = plannedMg === null || plannedMg === 0 ? weightMg : plannedMg + givenMg(earlier);
-  return Math.max(0, wholeMg - givenMg(again.earlier));
 }
 
 /** Spools that are where they were left go back where they were, if they can: no print waits for that. */

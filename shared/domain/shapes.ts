@@ -6,8 +6,6 @@ const text = z.string();
 const texts = z.array(text).readonly();
 const whole = z.int().nonnegative();
 const some = whole.nullable();
-/** Earlier rules could count these below nothing (`testing/miscounted.ts`, `testing/overdone.ts`), and a shop must be able to keep its records. */
-const signedMg = z.int();
 const time = z.number().meta({ description: 'Epoch milliseconds.' });
 const maybeTime = z.number().nullable().meta({ description: 'Epoch milliseconds.' });
 const flag = z.boolean();
@@ -22,8 +20,8 @@ export const SHAPES = {
   },
   spools: {
     ...{ id: text, filament: text, totalMg: whole, remainingMg: whole },
-    reservedMg: signedMg.meta({ description: 'Promised to jobs.' }),
-    printingMg: signedMg.meta({ description: 'The part of reservedMg that is being printed.' }),
+    reservedMg: whole.meta({ description: 'Promised to jobs.' }),
+    printingMg: whole.meta({ description: 'The part of reservedMg that is being printed.' }),
     ...{ printer: text.nullable(), slot: some, location: text, lot: text, emptyReelMg: some },
     ...{ priceCents: some, openedAt: maybeTime, driedAt: maybeTime, note: text, retired: flag },
     createdAt: time,
@@ -47,14 +45,14 @@ export const SHAPES = {
     ...{ customer: text, createdAt: time, completedAt: maybeTime },
   },
   prints: {
-    ...{ id: text, job: text, printer: text, spool: text, plannedMg: signedMg.nullable() },
-    earlier: z.array(z.strictObject({ spool: text, usedMg: signedMg })).readonly(),
+    ...{ id: text, job: text, printer: text, spool: text, plannedMg: whole.nullable() },
+    earlier: z.array(z.strictObject({ spool: text, usedMg: whole })).readonly(),
     ...{ startedAt: time, endedAt: maybeTime },
     outcome: z.enum(['running', 'done', 'failed', 'cancelled']),
     ...{ usedMg: whole, operator: text, workstation: text },
   },
   counters: { id: text, next: whole },
-  demands: { id: text, material: text, colour: text.nullable(), reservedMg: signedMg },
+  demands: { id: text, material: text, colour: text.nullable(), reservedMg: whole },
 } as const satisfies {
   readonly [T in TableName]: { readonly [F in keyof Entities[T]]: z.ZodType<Entities[T][F]> };
 };

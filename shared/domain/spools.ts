@@ -65,13 +65,13 @@ export const editSpool: Rule<'spool.edit'> = (draft, { id, ...fields }) => edit(
 
 /**
  * What the scale says wins, even under what is reserved: jobs that then fall short wait. What a print under way took by then
- * is booked on it; the rules before version 5 took it again with its end.
+ * is booked on it.
  */
 export const weighSpool: Rule<'spool.weigh'> = (draft, body, meta) => {
   const before = draft.get('spools', body.id);
   const answer = setWeight(draft, body);
   const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
-  if (lostMg !== 0 && meta.version > 4) bookWeighed(draft, body.id, lostMg, meta.at);
+  if (lostMg !== 0) bookWeighed(draft, body.id, lostMg, meta.at);
   return answer;
 };
 

@@ -87,15 +87,15 @@ function begin(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Met
       endedAt: null,
       outcome: 'running',
       usedMg: 0,
-      ...(meta.version > 2 && { plannedMg: job.weightMg, operator, workstation }),
+      plannedMg: job.weightMg,
+      operator,
+      workstation,
     }),
   );
   draft.put('jobs', { ...job, status: 'Running', print: id, running: job.running + 1 });
   draft.put('printers', { ...printer, print: id, state: 'ready' });
-  if (meta.version > 2) {
-    const [reel, holder] = [draft.get('spools', spool.id), draft.get('printers', printer.id)];
-    if (reel && holder) mount(draft, reel, holder);
-  }
+  const [reel, holder] = [draft.get('spools', spool.id), draft.get('printers', printer.id)];
+  if (reel && holder) mount(draft, reel, holder);
   return accept(job.id);
 }
 

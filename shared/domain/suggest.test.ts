@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { RULES_VERSION } from './versions.ts';
 import { apply } from './apply.ts';
 import { CommandSchema } from './commands.ts';
 import { type Waiting, waitingJob, waitingJobs } from './suggest.ts';
@@ -130,7 +129,7 @@ it('what has nothing in its way can be started, and what has something cannot', 
         if (held) continue;
         for (const { printer: on, spool: from, obstacles } of places) {
           const start = CommandSchema.parse({ type: 'job.start', id, printer: on, spool: from ?? undefined });
-          const { answer } = apply(play, start, metaOf(9_999, RULES_VERSION));
+          const { answer } = apply(play, start, metaOf(9_999));
           if (obstacles.length > 0) expect([answer.ok, obstacles]).toEqual([false, obstacles]);
           // A spool's grams may all be promised to jobs that ask for its material in another way.
           else if (!answer.ok) expect(answer.refusal.code).toBe('insufficientFilament');

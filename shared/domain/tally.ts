@@ -22,8 +22,8 @@ export function discount(draft: Draft, { job, prints }: Underway): void {
 }
 
 /** @param next as it is to be, but for what its prints tell @param before what was counted until now */
-export function recount(draft: Draft, next: Job, before: Underway, version: number): Answer | null {
-  const prints = runningPrints(draft, next, version);
+export function recount(draft: Draft, next: Job, before: Underway): Answer | null {
+  const prints = runningPrints(draft, next);
   const running = prints.length;
   const isOpen = next.completedAt === null;
   if (!isOpen && running > 0) return refuse({ code: 'over', params: { job: next.id } });

@@ -16,28 +16,28 @@ import { accept, edit, KINDS, refuse, type Rule } from './rule.ts';
 import { editSpool, moveSpool, setWeight } from './spools.ts';
 import type { Id } from './text.ts';
 
-/** What can be taken back, and since which version of the rules. */
-const SINCE: ReadonlyMap<string, number> = new Map<CommandType, number>([
-  ['filament.edit', 3],
-  ['spool.edit', 3],
-  ['spool.weigh', 3],
-  ['spool.move', 3],
-  ['printer.edit', 3],
-  ['printer.maintain', 3],
-  ['job.edit', 3],
-  ['job.move', 3],
-  ['job.hold', 3],
-  ['activity.undo', 3],
-  ['printer.clear', 4],
-  ['job.start', 4],
-  ['job.changeSpool', 4],
-  ['job.finish', 4],
-  ['job.fail', 4],
-  ['job.cancel', 4],
+/** The commands that can be undone. */
+const UNDOABLE: ReadonlySet<string> = new Set<CommandType>([
+  'filament.edit',
+  'spool.edit',
+  'spool.weigh',
+  'spool.move',
+  'printer.edit',
+  'printer.maintain',
+  'job.edit',
+  'job.move',
+  'job.hold',
+  'activity.undo',
+  'printer.clear',
+  'job.start',
+  'job.changeSpool',
+  'job.finish',
+  'job.fail',
+  'job.cancel',
 ]);
 
 /** Whether such an activity can be taken back at all. */
-export const isUndoable = (action: string) => SINCE.has(action);
+export const isUndoable = (action: string) => UNDOABLE.has(action);
 
 type Filed = (activity: Id) => Activity | undefined;
 
@@ -52,30 +52,23 @@ function firstDone(activity: Activity, filed: Filed): string {
   return first.action;
 }
 
-/** The first version of the rules that takes this activity back; 0 where none does, or there is no such activity. */
-export function rulesToUndo(id: Id, filed: Filed): number {
-  const activity = filed(id);
-  return activity === undefined ? 0 : (SINCE.get(firstDone(activity, filed)) ?? 0);
-}
-
 export const undoActivity: Rule<'activity.undo'> = (draft, { id }, meta) => {
   const filed: Filed = (one) => draft.filed('activity', one);
   const activity = filed(id);
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
   const done = firstDone(activity, filed);
-  if ((SINCE.get(done) ?? Infinity) > meta.version)
-    return refuse({ code: 'notUndoable', params: { activity: id } });
+  if (!isUndoable(done)) return refuse({ code: 'notUndoable', params: { activity: id } });
   if (isOfPrints(done)) return rewind(draft, activity, meta) ?? accept(id);
-  // An edit of the copies may have ended a job; the rules before version 4 could not take that back.
-  if (meta.version > 3 && isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
+  // An edit of the copies may have ended a job.
+  if (isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
   return takeBackAll(draft, activity, meta) ?? accept(id);
 };
 
-/** `rewind` moves copies by their difference: the rules before version 9 did that as often as they were asked. */
+/** `rewind` moves copies by their difference, so the same edit must not be undone twice. */
 function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null {
   const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
   const job = edited && draft.get('jobs', edited.id);
-  if (meta.version > 8 && job !== undefined && job.copies !== edited?.after?.copies)
+  if (job !== undefined && job.copies !== edited?.after?.copies)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   return rewind(draft, activity, meta);
 }
@@ -121,7 +114,7 @@ function inverse(
 ): Answer {
   /** Goes by the rule of a command, with the fields among `before` that it takes. */
   const byHand = <T extends CommandType>(type: T, rule: Rule<T>): Answer => {
-    // Earlier rules left numbers in records that no command takes. The schema is of that type; the compiler cannot see that.
+    // The schema is of that type; the compiler cannot see that.
     const body = Commands[type].safeParse({ ...before, id }).data as CommandBody<T> | undefined;
     return body === undefined
       ? refuse({ code: 'notUndoable', params: { activity } })
@@ -132,8 +125,8 @@ function inverse(
       return byHand('filament.edit', editFilament);
     case 'printers': {
       const { state } = before as Partial<Printer>;
-      // It was cleared since, with a start. The rules before version 4 forgot that.
-      if (state === 'plate' && meta.version > 3 && draft.get('printers', id)?.print !== null)
+      // It was cleared since, with a start.
+      if (state === 'plate' && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
       return byHand('printer.edit', editPrinter);
@@ -148,8 +141,8 @@ function inverse(
       return byHand('spool.edit', editSpool);
     case 'jobs': {
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
-      // A due date takes the job's place along, which had been changed by itself. The rules before version 4 forgot that.
-      const place = meta.version > 3 ? draft.get('jobs', id)?.orderDueAt : undefined;
+      // A due date takes the job's place along, which had been changed by itself.
+      const place = draft.get('jobs', id)?.orderDueAt;
       const answer = byHand('job.edit', editJob);
       const now = draft.get('jobs', id);
       if (!answer.ok || now === undefined) return answer;
@@ -166,8 +159,8 @@ function inverse(
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       const { usedMg = print.usedMg } = before as Partial<Print>;
-      // It may be planned with less by now. The rules before version 9 left it promised less than nothing.
-      if (meta.version > 8 && usedMg - print.usedMg > plannedNow(draft, print))
+      // It may be planned with less by now.
+      if (usedMg - print.usedMg > plannedNow(draft, print))
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       rebook(draft, print, usedMg);
       return accept(id);

@@ -15,7 +15,7 @@ const TURN_EVERY = 1_000;
 
 /** What the log of a shop begins with that was laid out by this file. */
 export function foundingOf({ v, clusterId, shop, members, authority }: ClusterFile): Founding {
-  return { ...(v === undefined ? {} : { v }), clusterId, epoch: 0, shop, members, authority };
+  return { v, clusterId, epoch: 0, shop, members, authority };
 }
 
 /** @throws Error where a rule refuses what the history says was done */

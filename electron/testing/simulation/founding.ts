@@ -4,13 +4,10 @@ import type { Configuration, Entry, NodeId } from '../../raft/types.ts';
 import type { Founding } from '../../replica/envelope.ts';
 import { SimWorkstation, type Surroundings } from './workstation.ts';
 
-/**
- * Its workstations, the voters first: off, each with the shop's first entry on its disk.
- * @param isOld it comes from before the newest rules
- */
-export function found(configuration: Configuration, around: Surroundings, isOld = false): SimWorkstation[] {
+/** Its workstations, the voters first: off, each with the shop's first entry on its disk. */
+export function found(configuration: Configuration, around: Surroundings): SimWorkstation[] {
   const ids = [...configuration.voters, ...configuration.learners];
-  const entries = [firstEntry(ids, configuration, isOld)];
+  const entries = [firstEntry(ids, configuration)];
   const hardState = { term: 1, vote: null, commit: 1 };
   return ids.map((id) => {
     const workstation = new SimWorkstation(id, configuration, around);
@@ -19,11 +16,11 @@ export function found(configuration: Configuration, around: Surroundings, isOld 
   });
 }
 
-function firstEntry(ids: readonly NodeId[], configuration: Configuration, isOld: boolean): Entry {
+function firstEntry(ids: readonly NodeId[], configuration: Configuration): Entry {
   const link = { host: 'simulated', port: 7_100 };
   const members = ids.map((id) => ({ id, name: id, key: `key-of-${id}`.padEnd(16, '-'), link, http: null }));
   const founding: Founding = {
-    ...(isOld ? {} : { v: RULES_VERSION }),
+    v: RULES_VERSION,
     clusterId: 'cluster-1',
     epoch: 0,
     shop: 'Simulated shop',

@@ -89,8 +89,7 @@ class Run {
       timing,
       violated,
     };
-    // Half of the shops come from before the newest rules, and are raised to them in the middle of it all.
-    this.#shop = found(configuration, around, seed % 2 === 0);
+    this.#shop = found(configuration, around);
     this.#people = new People(this.timeline, random, this.#shop);
     for (const { disk } of this.#shop) {
       disk.latency = random.pick([1, 3, 30, 100]);

@@ -245,6 +245,3 @@ export const hesitantLogs: fc.Arbitrary<readonly Command[]> = fc
       return back > 12 ? [command] : [command, { type: 'activity.undo', id } as const];
     }),
   );
-
-/** One in which everybody still works by the first rules. */
-export const oldCommandLogs: fc.Arbitrary<readonly Command[]> = logs(basics, 80);

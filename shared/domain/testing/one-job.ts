@@ -62,7 +62,7 @@ export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
     ]),
   );
 
-/** The same behind what the rules before version 6 counted wrongly (`miscounted.ts`), which chance alone hardly ever finds. */
+/** The same, after the regression case in `miscounted.ts`, which random logs rarely reach. */
 export const miscountedLogs: fc.Arbitrary<readonly Command[]> = life.map((inputs) =>
   checked([
     { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, spool: 'S-0001' },

@@ -1,4 +1,4 @@
-/** Logs whose last command takes back more than there is, which the rules before version 9 allowed. Each command files one activity. */
+/** Regression cases: the last command undoes more than is left and must be refused. Each command files one activity. */
 import type { CommandInput } from '../commands.ts';
 import { job, printer, spool } from './play.ts';
 

@@ -1,21 +1,13 @@
 import type { Answer } from '../answers.ts';
 import { apply } from '../apply.ts';
 import { type CommandInput, CommandSchema } from '../commands.ts';
-import { raise } from '../raise.ts';
 import { Tables } from '../tables.ts';
-import { RULES_VERSION } from '../versions.ts';
 import { metaOf } from './meta.ts';
 
 /** A shop in which things are done one after the other, and looked at in between. */
 export class Play extends Tables {
   #index = 0;
   #passedMs = 0;
-  #version: number;
-
-  constructor(version = RULES_VERSION) {
-    super();
-    this.#version = version;
-  }
 
   /** So long nothing happens. */
   pass(ms: number): this {
@@ -23,17 +15,10 @@ export class Play extends Tables {
     return this;
   }
 
-  /** From now on it goes by the newest rules. */
-  raise(): this {
-    this.commit(raise(this, this.#version, RULES_VERSION));
-    this.#version = RULES_VERSION;
-    return this;
-  }
-
   /** Does it, and gives the answer. */
   try(input: CommandInput): Answer {
     const command = CommandSchema.parse(input);
-    const meta = metaOf(++this.#index, this.#version);
+    const meta = metaOf(++this.#index);
     const { answer, changes, filings } = apply(this, command, { ...meta, at: meta.at + this.#passedMs });
     this.commit(changes, filings);
     return answer;
