@@ -138,7 +138,7 @@ module.exports = {
     ]),
     room('cli', '^electron/cli/', [domain, contract, words, flags, address, beside, fileTrouble]),
     packages('cli', '^electron/cli/', [
-      'node_modules/(zod|uqr)/',
+      'node_modules/(commander|zod|uqr)/',
       '^(node:)?(crypto|fs|http|readline|timers|util)(/promises)?$',
       '^(node:)?stream/consumers$',
     ]),

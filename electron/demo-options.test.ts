@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { DemoUsageError, parseDemoOptions } from './demo-options.ts';
+import { parseDemoOptions } from './demo-options.ts';
+import { UsageError } from './flags.ts';
 
-const PLAIN = { help: false, empty: false, fresh: false, only: null, ports: { http: 5100, link: 7100 } };
+const PLAIN = { empty: false, fresh: false, only: null, ports: { http: 5100, link: 7100 } };
 
 it.each([
   ['', {}],
@@ -9,21 +10,18 @@ it.each([
   ['--fresh --empty', { fresh: true, empty: true }],
   ['--only 2', { only: 2 }],
   ['--only=3', { only: 3 }],
-  ['--help', { help: true }],
 ])('takes "%s"', (line, options) => {
   expect(parseDemoOptions(line.split(' ').filter(Boolean))).toEqual({ ...PLAIN, ...options });
 });
 
 it.each([
-  ['--only', '--only takes the number of a workstation: 1, 2 or 3.'],
-  ['--only 4', '--only takes the number of a workstation: 1, 2 or 3.'],
-  ['--only 1 --fresh', '--fresh wipes all three workstations, so it does not go with --only.'],
-  ['--fresh=yes', '--fresh takes no value.'],
-  ['--colour', 'There is no flag --colour; try --help.'],
-  ['-e', 'There is no flag -e; try --help.'],
-  ['2', '"2" is not a flag; try --help.'],
+  ['--only', "'--only <n>' argument missing"],
+  ['--only 4', '--only must be a whole number from 1 to 3, not "4".'],
+  ['--only 1 --fresh', "cannot be used with option '--fresh'"],
+  ['--fresh=yes', "Unknown option '--fresh=yes'"],
+  ['2', 'Too many arguments'],
 ])('refuses "%s" in a sentence', (line, sentence) => {
-  expect(() => parseDemoOptions(line.split(' '))).toThrow(new DemoUsageError(sentence));
+  expect(() => parseDemoOptions(line.split(' '))).toThrow(sentence);
 });
 
 it('takes other ports where it is told to', () => {
@@ -31,6 +29,6 @@ it('takes other ports where it is told to', () => {
   expect(ports('25100,27100')).toEqual({ http: 25100, link: 27100 });
   expect(ports('')).toEqual(PLAIN.ports);
   for (const wrong of ['5100', '0,7100', '65534,7100', '5100,5102', 'a,b', '5100,7100,9100']) {
-    expect(() => ports(wrong)).toThrow(DemoUsageError);
+    expect(() => ports(wrong)).toThrow(UsageError);
   }
 });

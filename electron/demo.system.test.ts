@@ -156,13 +156,7 @@ it('never brings a workstation back under its name without its records', async (
 });
 
 it.each([
-  { args: ['--only', '4'], says: '--only takes the number of a workstation: 1, 2 or 3.' },
-  { args: ['--only'], says: '--only takes the number of a workstation: 1, 2 or 3.' },
-  {
-    args: ['--only', '1', '--fresh'],
-    says: '--fresh wipes all three workstations, so it does not go with --only.',
-  },
-  { args: ['--quick'], says: 'There is no flag --quick; try --help.' },
+  { args: ['--quick'], says: "Unknown option '--quick'. See --help." },
   { args: ['--only', '1'], says: 'There is no demo shop in .demo yet; start it without --only.' },
 ])('answers $args in a sentence', async ({ args, says }) => {
   const { run, cwd } = await demo();

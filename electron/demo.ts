@@ -10,7 +10,7 @@ import { messageOf } from '../shared/contract/message-of.ts';
 import { sampleShop } from '../shared/domain/sample.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { fillShop } from './demo-fill.ts';
-import { DEMO_HELP, type DemoOptions, parseDemoOptions } from './demo-options.ts';
+import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
 import { isFree } from './places.ts';
 
@@ -23,10 +23,6 @@ const say = (text: string) => process.stdout.write(`${text}\n`);
 
 async function main(): Promise<void> {
   const options = parseDemoOptions(process.argv.slice(2), process.env);
-  if (options.help) {
-    process.stdout.write(DEMO_HELP);
-    return;
-  }
   const shop = new DemoShop(resolve('.demo'));
   const numbers: readonly number[] = options.only === null ? NUMBERS : [options.only];
   const cluster = await prepare(shop, options, numbers);

@@ -10,3 +10,13 @@ it('a link is none of them, whatever it looks like', () => {
   const argv = ['--data', 'd', '--', 'printraft://join/PR1-0', '--hidden', '--data', 'elsewhere'];
   expect(parseDesktopArguments(argv)).toMatchObject({ data: 'd', hidden: false });
 });
+
+it('ignores unknown switches, their values, deep links and --help', () => {
+  const argv = ['-psn_0_1', '--lang', 'de', '--data-path=x', '--help', 'printraft://join/x', '--data', 'd'];
+  expect(parseDesktopArguments(argv)).toEqual({ data: 'd', hidden: false });
+});
+
+it('still validates its own options', () => {
+  expect(() => parseDesktopArguments(['--no-sandbox', '--node', 'a'])).toThrow('must be used together');
+  expect(() => parseDesktopArguments(['--data', '--', '--hidden'])).toThrow('argument missing');
+});

@@ -103,16 +103,7 @@ describe('npm start without a window', () => {
 
     const help = started('start', ['--help']);
     expect((await help.ended).code).toBe(0);
-    expect(help.stdout).toContain('npm start [--');
-  });
-
-  it.each([
-    ['--cluster', 'f'],
-    ['--node', 'a'],
-  ])('takes no %s, which is for npm run node', async (...args) => {
-    expect(await sentenceOf(started('start', args))).toBe(
-      `npm start takes no ${args[0]}; npm run node -- ${args[0]} does.`,
-    );
+    expect(help.stdout).toContain('Usage: npm start');
   });
 });
 
@@ -186,31 +177,13 @@ describe('npm run node', () => {
     await goesOn.said(/^Northside · /);
   });
 
-  it('prints help that names every flag', async () => {
-    const help = started('headless', ['--help']);
-    expect(await help.ended).toEqual({ code: 0, signal: null });
-    for (const flag of ['data', 'http', 'link', 'name', 'found', 'join', 'key', 'cluster', 'node', 'help']) {
-      expect(help.stdout).toContain(`  --${flag} `);
-    }
-    expect(help.stdout.split('\n').every((line) => line.length <= 84)).toBe(true);
-  });
-
-  it.each([
-    { args: ['--colour', 'red'], sentence: 'There is no flag --colour; try --help.' },
-    { args: ['--data'], sentence: '--data needs a value; try --help.' },
-    { args: ['--data', '--found', 'A'], sentence: '--data needs a value; try --help.' },
-    { args: ['records'], sentence: '"records" is not a flag; try --help.' },
-    { args: ['--http', '5100'], sentence: '--http must be HOST:PORT with a port up to 65535, not "5100".' },
-    { args: ['--join', 'x'], sentence: 'This is not an invitation: one begins with "PR1-".' },
-    { args: ['--found', 'A', '--key', 'f'], sentence: '--found and --key exclude each other.' },
-    {
-      args: ['--cluster', 'f'],
-      sentence: '--cluster needs --node, which says which of its members this is.',
-    },
-  ])('says in one sentence what is wrong with $args', async ({ args, sentence }) => {
+  it('exits with 1 on an invalid command line, without creating any files', async () => {
     const place = await emptyPlace();
-    const node = started('headless', args, { cwd: place, env: { PRINTRAFT_DATA: join(place, 'data') } });
-    expect(await sentenceOf(node)).toBe(sentence);
+    const node = started('headless', ['--colour'], {
+      cwd: place,
+      env: { PRINTRAFT_DATA: join(place, 'data') },
+    });
+    expect(await sentenceOf(node)).toBe("Unknown option '--colour'. See --help.");
     expect(await contentsOf(place)).toEqual(new Map());
   });
 });

@@ -1,8 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseAddress, readFlags, UsageError } from './flags.ts';
+import { createProgram, parseAddress, UsageError } from './flags.ts';
 
-const read = (...argv: string[]) => readFlags(argv, { values: ['id', 'weight'], switches: ['json'] });
+const parse = (...argv: string[]) =>
+  createProgram('test')
+    .argument('[words...]')
+    .option('--id <id>')
+    .option('--json')
+    .parse(argv, { from: 'user' });
 
 function sentenceOf(act: () => unknown): string {
   try {
@@ -14,43 +19,26 @@ function sentenceOf(act: () => unknown): string {
   return 'nothing is wrong';
 }
 
-describe('flags', () => {
-  it('are told apart: with a value, without one, and what is none', () => {
-    const { values, switches, positionals } = read('jobs', '--id', 'J1', 'start', '--json', '--weight=5');
-    expect(values).toEqual({ id: 'J1', weight: '5' });
-    expect([...switches]).toEqual(['json']);
-    expect(positionals).toEqual(['jobs', 'start']);
+describe('createProgram', () => {
+  it('accepts negative numbers, and any value after an equals sign', () => {
+    expect(parse('--id', '-.5').opts()).toEqual({ id: '-.5' });
+    expect(parse('--id=--json').opts()).toEqual({ id: '--json' });
   });
 
-  it('may have a negative number for a value: whoever takes it says what is wrong with it', () => {
-    expect(read('--weight', '-5').values).toEqual({ weight: '-5' });
-    expect(read('--weight', '-.5').values).toEqual({ weight: '-.5' });
-  });
-
-  it('end at a bare --', () => {
-    expect(read('start', '--', '--id', '-x').positionals).toEqual(['start', '--id', '-x']);
+  it('reads no options after --', () => {
+    expect(parse('--id', 'a', '--', '--id', '-x').args).toEqual(['--id', '-x']);
   });
 
   it.each([
-    [['--id'], '--id needs a value; try --help.'],
-    [['--id='], '--id needs a value; try --help.'],
-    [['--id', '--json'], '--id needs a value; try --help.'],
-    [['--id', 'a', '--id', 'b'], '--id is given more than once.'],
-    [['--json=yes'], '--json takes no value; try --help.'],
-    [['--colour', 'x'], 'There is no flag --colour; try --help.'],
-    [['--__proto__'], 'There is no flag --__proto__; try --help.'],
-    [['-j'], 'There is no flag -j; try --help.'],
-  ])('%j is refused', (argv, sentence) => {
-    expect(sentenceOf(() => read(...argv))).toBe(sentence);
-  });
-
-  it('whatever is typed is read, or refused in a sentence', () => {
-    const word = fc.oneof(fc.string(), fc.constantFrom('--id', '--json', '--', '-', '--=', '--id=', '-5'));
-    fc.assert(
-      fc.property(fc.array(word, { maxLength: 6 }), (argv) => {
-        expect(sentenceOf(() => read(...argv))).not.toBe('');
-      }),
-    );
+    [['--id'], "Option '--id <id>' argument missing."],
+    [['--id='], "Option '--id <id>' argument missing."],
+    [['--id', ''], "Option '--id <id>' argument missing."],
+    [['--id', '--json'], "Option '--id <id>' argument missing."],
+    [['--id', 'a', '--id=b'], "Option '--id <id>' can only be used once."],
+    [['--jsno'], "Unknown option '--jsno'. Did you mean --json?"],
+    [['--__proto__'], "Unknown option '--__proto__'."],
+  ])('rejects %j', (argv, message) => {
+    expect(sentenceOf(() => parse(...argv))).toBe(`${message} See --help.`);
   });
 });
 

@@ -1,78 +1,77 @@
-/** What every command line of ours has in common: flags read strictly, and addresses. Pure. */
-import { parseArgs } from 'node:util';
+/** Commander setup and value parsers shared by all command lines. */
+import { Command, type CommanderError, type ParseOptionsResult } from 'commander';
 import type { Address } from './links/types.ts';
 
-/** The command line makes no sense; the message is one sentence for the user. */
+/** An invalid command line. The message is one line, written for the user. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-export type Flags<Value extends string, Switch extends string> = Readonly<{
-  /** Of the flags that take one. */
-  values: Readonly<Partial<Record<Value, string>>>;
-  switches: ReadonlySet<Switch>;
-  /** What is no flag, and whatever follows a bare `--`. */
-  positionals: readonly string[];
-}>;
-
 /**
- * @param argv the arguments without program and script.
- * @param known the names of flags with a value, and of those without.
- * Throws UsageError for a flag that is unknown, doubled or lacks its value.
+ * Rejects repeated options and missing values, which commander accepts. Otherwise `--key $UNSET --dry-run`
+ * would use `--dry-run` as the key and run for real. Pass a value that starts with a dash as `--key=-x`.
  */
-export function readFlags<Value extends string, Switch extends string>(
-  argv: readonly string[],
-  known: Readonly<{ values: readonly Value[]; switches: readonly Switch[] }>,
-): Flags<Value, Switch> {
-  const { tokens } = parseArgs({
-    args: [...argv],
-    options: {
-      ...Object.fromEntries(known.values.map((name) => [name, { type: 'string' as const }])),
-      ...Object.fromEntries(known.switches.map((name) => [name, { type: 'boolean' as const }])),
-    },
-    strict: false,
-    tokens: true,
-  });
-  // Read from the tokens, since parseArgs' own messages speak to programmers.
-  const values: Partial<Record<Value, string>> = {};
-  const switches = new Set<Switch>();
-  const positionals: string[] = [];
-  for (const token of tokens) {
-    if (token.kind === 'positional') positionals.push(token.value);
-    if (token.kind !== 'option') continue;
-    const { rawName, value } = token;
-    const isLong = rawName === `--${token.name}`;
-    const asSwitch = known.switches.find((name) => isLong && name === token.name);
-    const asValue = known.values.find((name) => isLong && name === token.name);
-    if (asSwitch !== undefined) {
-      if (value !== undefined) throw new UsageError(`${rawName} takes no value; try --help.`);
-      switches.add(asSwitch);
-    } else if (asValue === undefined) {
-      throw new UsageError(`There is no flag ${rawName}; try --help.`);
-    } else if (value === undefined || value === '' || (!token.inlineValue && isFlagLike(value))) {
-      throw new UsageError(`${rawName} needs a value; try --help.`);
-    } else if (values[asValue] !== undefined) {
-      throw new UsageError(`${rawName} is given more than once.`);
-    } else values[asValue] = value;
+class StrictCommand extends Command {
+  override createCommand(name?: string): Command {
+    return new StrictCommand(name);
   }
-  return { values, switches, positionals };
+
+  override parseOptions(argv: string[]): ParseOptionsResult {
+    const args = beforeTerminator(argv);
+    for (const { long = '', flags } of this.options.filter(({ required }) => required)) {
+      const uses = args.filter((arg) => arg === long || arg.startsWith(`${long}=`));
+      if (uses.length > 1) this.error(`option '${flags}' can only be used once`);
+      const next = args[args.indexOf(long) + 1] ?? '';
+      const isMissing = uses[0] === long ? next === '' || /^-(?![\d.])/.test(next) : uses[0] === `${long}=`;
+      if (isMissing) this.error(`option '${flags}' argument missing`);
+    }
+    return super.parseOptions(argv);
+  }
 }
 
-/** A negative number is a value, if perhaps a wrong one: whoever takes it says why. */
-function isFlagLike(text: string): boolean {
-  return text.startsWith('-') && !/^-[\d.]/.test(text);
+/** Creates a program whose `parse` throws UsageError on invalid input. `--help` prints help and exits with 0. */
+export function createProgram(name: string): Command {
+  return new StrictCommand(name)
+    .helpOption('-h, --help', 'show this help')
+    .configureOutput({ writeErr: () => undefined })
+    .exitOverride((error) => {
+      if (error.exitCode !== 0) throw toUsageError(error);
+    });
+}
+
+/** Converts commander's error, with its "Did you mean" line, to a one-line message. */
+export function toUsageError(cause: CommanderError): UsageError {
+  if (cause.code === 'commander.help') return new UsageError('Missing command. See --help.', { cause });
+  const text = cause.message.replace(/^error: /, '').replace(/\n\((.*)\)$/, '. $1');
+  const sentence = text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? '' : '.');
+  return new UsageError(`${sentence} See --help.`, { cause });
+}
+
+/** The arguments before `--`. Only these can be options. */
+export function beforeTerminator(argv: readonly string[]): readonly string[] {
+  return argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+}
+
+/** Returns a parser for a whole number from `min` to `max`, inclusive. The parser throws UsageError. */
+export function integerParser(flag: string, min: number, max: number): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+    throw new UsageError(`${flag} must be a whole number from ${min} to ${max}, not "${text}".`);
+  };
 }
 
 /**
- * HOST:PORT, an IPv6 host in brackets.
- * @param what names what was given, as the user knows it. Throws UsageError.
+ * Parses HOST:PORT, with an IPv6 host in brackets.
+ * @param source the flag or environment variable to name in the error
+ * @throws UsageError
  */
-export function parseAddress(what: string, text: string): Address {
+export function parseAddress(source: string, text: string): Address {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/.exec(text);
   const host = match?.[1] ?? match?.[2];
   const port = Number(match?.[3]);
   if (host === undefined || port > 65_535) {
-    throw new UsageError(`${what} must be HOST:PORT with a port up to 65535, not "${text}".`);
+    throw new UsageError(`${source} must be HOST:PORT with a port up to 65535, not "${text}".`);
   }
   return { host, port };
 }

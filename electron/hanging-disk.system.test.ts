@@ -43,7 +43,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await workstation.findings()).toContainEqual({ code: 'diskHangs' });
     expect(await add(workstation, 'refused')).toContain('the disk of this workstation does not answer');
     await caught;
-    await workstation.host.run(process.execPath, [CLI, 'status']).said(/Reading only/);
+    await workstation.host.run(process.execPath, [CLI, 'status']).said(/Read-only/);
 
     disk.recover();
     await untilMode(workstation, 'alone');
@@ -90,7 +90,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await first.workstation.adds('made')).toBe(true);
     await untilMode(first.workstation, 'degraded');
     expect(await first.workstation.findings()).toContainEqual({ code: 'disksHang', names: [follower?.name] });
-    await first.workstation.host.run(process.execPath, [CLI, 'members']).said(/W-\d +its disk hangs/);
+    await first.workstation.host.run(process.execPath, [CLI, 'members']).said(/W-\d +disk not responding/);
 
     // As one that is off: after a minute.
     await untilMode(first.workstation, 'well', 2 * PATIENCE_MS);

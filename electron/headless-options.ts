@@ -1,161 +1,123 @@
-/** The command line of `npm run node`, parsed. Pure: arguments in, options or a UsageError out. */
+/** The command lines of `npm run node` and `npm start`. */
+import { type Command, Option } from 'commander';
 import { z } from 'zod';
-import { parseAddress, readFlags, UsageError } from './flags.ts';
+import { createProgram, parseAddress, UsageError } from './flags.ts';
 import { type LanAddress, parseLanAddress } from './lan-address.ts';
 import type { Address } from './links/types.ts';
 import { parseInvitation } from './membership/joining/invitation.ts';
 
+/** The options that were passed. Defaults are applied at startup, because some come from the data directory. */
 export type Options = Readonly<{
-  help: boolean;
-  /** The data directory, or undefined for the platform's own. */
-  data: string | undefined;
-  /** Undefined: where its shop knows it, else the usual place. */
-  http: Address | undefined;
-  link: Address | undefined;
-  /** Where HTTPS answers other machines; undefined: nowhere, unless a variable says otherwise. */
-  lanHttp: LanAddress | undefined;
-  /** How this workstation is called on screen, or undefined for the computer's name. */
-  name: string | undefined;
-  /** The name of a shop to found. */
-  found: string | undefined;
-  /** An invitation, or the path of a key file, with which to get into a shop. */
-  join: string | undefined;
-  key: string | undefined;
-  /** A file with the founding members, and which of them this is: both or neither. */
-  cluster: string | undefined;
-  node: string | undefined;
+  data?: string;
+  http?: Address;
+  link?: Address;
+  lanHttp?: LanAddress;
+  name?: string;
+  /** The name of the shop to create. */
+  found?: string;
+  /** An invitation. */
+  join?: string;
+  /** The path of a key file. */
+  key?: string;
+  /** The path of a cluster file. Always set together with `node`. */
+  cluster?: string;
+  node?: string;
 }>;
 
-/** What `npm run node` and `npm start` both take. */
-const FLAG_HELP = `  --data DIR        where its records are kept (default: PRINTRAFT_DATA, else this
-                    user's folder for application data)
-  --http HOST:PORT  where its console and REST answer (default 127.0.0.1:5100)
-  --lan-http [HOST:]PORT
-                    also answer other machines there, with HTTPS and a token
-                    for each device (printraft devices add); off unless this is
-                    given, or PRINTRAFT_LAN_HTTP is set
-  --link HOST:PORT  where it listens for other workstations (default 0.0.0.0:7100,
-                    or the next free port if that is taken); one of this computer's
-                    own, as 127.0.0.1:7100, keeps it to this computer
-  --name NAME       what it is called on screen when it founds or joins a shop
-                    (default: this computer's name)
-  --found NAME      found a shop of that name with this workstation
-  --join STRING     join the shop of that invitation (printraft invite)
-  --key FILE        join the shop of that key file (printraft shop-key) as soon as
-                    one of its workstations is seen; shop.key in the data
-                    directory does the same
-`;
+function workstationProgram(name: string): Command {
+  return createProgram(name)
+    .option('--data <dir>', 'data folder (default: PRINTRAFT_DATA, or your application data folder)')
+    .option(
+      '--http <host:port>',
+      'address of the web console and REST API (default: 127.0.0.1:5100)',
+      (text) => parseAddress('--http', text),
+    )
+    .option(
+      '--lan-http <[host:]port>',
+      'also serve HTTPS to devices added with "printraft devices add" (default: PRINTRAFT_LAN_HTTP, or off)',
+      (text) => parseLanAddress('--lan-http', text),
+    )
+    .option(
+      '--link <host:port>',
+      'address to listen on for other workstations; use 127.0.0.1 to stay off the network (default: 0.0.0.0:7100, or the next free port)',
+      (text) => parseAddress('--link', text),
+    )
+    .option(
+      '--name <name>',
+      'workstation name to use when creating or joining a shop (default: the computer name)',
+      (text) => parseName('--name', text),
+    )
+    .addOption(
+      new Option('--found <shop>', 'create a shop with this name')
+        .argParser((text) => parseName('--found', text))
+        .conflicts(['join', 'key']),
+    )
+    .addOption(
+      new Option('--join <invitation>', 'join a shop with an invitation from "printraft invite"').conflicts(
+        'key',
+      ),
+    )
+    .option(
+      '--key <file>',
+      'join a shop with a key file from "printraft shop-key" (default: shop.key in the data folder, if present)',
+    )
+    .action(validate);
+}
 
-export const HELP = `Runs one PrintRaft workstation without a window.
+/** The options of `npm run node`. The desktop app accepts them too. */
+export function nodeProgram(): Command {
+  return workstationProgram('npm run node --')
+    .description('Run a PrintRaft workstation without a window. Press Ctrl-C to stop.')
+    .addOption(
+      new Option('--cluster <file>', 'create or resume the shop described in a cluster file').conflicts([
+        'found',
+        'join',
+        'key',
+        'name',
+      ]),
+    )
+    .option('--node <id>', "this workstation's ID in the cluster file")
+    .addHelpText(
+      'after',
+      `
+Once the workstation is in a shop, --data is enough to restart it. Until then, it
+lists the shops on the network and waits for you to create or join one.`,
+    );
+}
 
-npm run node -- [--data DIR] [--http HOST:PORT] [--link HOST:PORT] [--name NAME]
-                [--lan-http [HOST:]PORT]
-                [--found NAME | --join STRING | --key FILE |
-                 --cluster FILE --node ID]
-
-${FLAG_HELP}  --cluster FILE    found, or go on in, the shop whose members that file names
-  --node ID         with --cluster: which of those members this is
-  --help            show this
-
-Once its folder belongs to a shop, --data alone goes on in it. Without a shop it
-shows the shops that it sees, and joins or founds none until it is told to.
-Ctrl-C stops it.
-`;
-
-/** Of `npm start`, which opens the app. */
-export const START_HELP = `Opens PrintRaft on this computer's workstation. The first time it shows the shops on
-this LAN, to join one, and founds one if you say so. Where it can show no window it
-says why, and runs with its console in a browser.
-
-npm start [-- [--data DIR] [--http HOST:PORT] [--link HOST:PORT] [--name NAME]
-              [--lan-http [HOST:]PORT] [--found NAME | --join STRING | --key FILE]]
-
-${FLAG_HELP}  --help            show this
-
-Ctrl-C stops it. For anything else see npm run node -- --help.
-`;
-
-const FLAGS = [
-  'data',
-  'http',
-  'lan-http',
-  'link',
-  'name',
-  'found',
-  'join',
-  'key',
-  'cluster',
-  'node',
-] as const;
-type Flag = (typeof FLAGS)[number];
-type Values = Readonly<Partial<Record<Flag, string>>>;
-
-/** @param argv the arguments without program and script. Throws UsageError. */
+/** Parses the arguments of `npm run node`. @throws UsageError */
 export function parseOptions(argv: readonly string[]): Options {
-  const { help, values } = read(argv);
-  const { data, found, join, key, cluster, node } = values;
-  if (!help) checkFounding(values);
-  return {
-    help,
-    data,
-    http: values.http === undefined ? undefined : parseAddress('--http', values.http),
-    link: values.link === undefined ? undefined : parseAddress('--link', values.link),
-    lanHttp: values['lan-http'] === undefined ? undefined : parseLanAddress('--lan-http', values['lan-http']),
-    name: checkName('name', values.name),
-    found: checkName('found', found),
-    join: join === undefined ? undefined : checkInvitation(join),
-    key,
-    cluster,
-    node,
-  };
+  return nodeProgram().parse(argv, { from: 'user' }).opts<Options>();
 }
 
-/** The command line of `npm start`. Throws UsageError. */
+/** Parses the arguments of `npm start`. @throws UsageError */
 export function parseStartOptions(argv: readonly string[]): Options {
-  const { values } = read(argv);
-  for (const flag of ['cluster', 'node'] as const) {
-    if (values[flag] !== undefined) {
-      throw new UsageError(`npm start takes no --${flag}; npm run node -- --${flag} does.`);
-    }
-  }
-  return parseOptions(argv);
+  return workstationProgram('npm start --')
+    .description(
+      'Open PrintRaft. On first start, create a shop or join one on your network. If no window can be opened, use the web console instead. Press Ctrl-C to stop.',
+    )
+    .addHelpText('after', '\nTo run without a window or from a cluster file, see npm run node -- --help.')
+    .parse(argv, { from: 'user' })
+    .opts<Options>();
 }
 
-function read(argv: readonly string[]): { help: boolean; values: Values } {
-  const { values, switches, positionals } = readFlags(argv, { values: FLAGS, switches: ['help'] });
-  const [stray] = positionals;
-  if (stray !== undefined) throw new UsageError(`"${stray}" is not a flag; try --help.`);
-  return { help: switches.has('help'), values };
-}
-
-function checkFounding({ found, join, key, cluster, node, name }: Values): void {
-  const given = Object.entries({ found, join, key, cluster })
-    .filter(([, value]) => value !== undefined)
-    .map(([name]) => `--${name}`);
-  if (given.length > 1) throw new UsageError(`${given.join(' and ')} exclude each other.`);
-  if (cluster !== undefined && node === undefined) {
-    throw new UsageError('--cluster needs --node, which says which of its members this is.');
-  }
-  if (name !== undefined && cluster !== undefined) {
-    throw new UsageError('--name is not for --cluster: that file names its members.');
-  }
-  if (node !== undefined && cluster === undefined) throw new UsageError('--node is for --cluster only.');
-}
-
-function checkInvitation(text: string): string {
-  const parsed = parseInvitation(text);
-  if (!parsed.ok) throw new UsageError(parsed.sentence);
-  return text;
+function validate({ cluster, node, join }: Options): void {
+  if ((cluster === undefined) !== (node === undefined))
+    throw new UsageError('--cluster and --node must be used together.');
+  if (join === undefined) return;
+  const invitation = parseInvitation(join);
+  if (!invitation.ok) throw new UsageError(invitation.sentence);
 }
 
 const Name = z
   .string()
+  .trim()
   .min(1)
   .max(80)
   .regex(/^\P{Cc}+$/u);
 
-function checkName(flag: Flag, value: string | undefined): string | undefined {
-  const name = value?.trim();
-  if (name === undefined || Name.safeParse(name).success) return name;
-  throw new UsageError(`--${flag} must have 1 to 80 characters and no control characters.`);
+function parseName(flag: string, text: string): string {
+  const name = Name.safeParse(text);
+  if (name.success) return name.data;
+  throw new UsageError(`${flag} must have 1 to 80 characters and no control characters.`);
 }

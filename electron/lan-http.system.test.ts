@@ -63,7 +63,7 @@ describe('a workstation with --lan-http', () => {
     expect(listed.stdout).toMatch(/^DEVICE +ADDED +LAST USED\nTablet .* \d{4}-\d\d-\d\d\n/);
     expect(await cli('devices', 'remove', 'tablet')).toMatchObject({
       code: 0,
-      stdout: 'Device tablet is shut out.\n',
+      stdout: 'Removed device tablet.\n',
     });
     expect(await peers(bearer)).toBe(401);
     for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
@@ -75,9 +75,9 @@ describe('a workstation with --lan-http', () => {
     const { code, stdout } = await cli('devices', 'add', 'Tablet at the bench');
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /Device Tablet at the bench is added\. Open this address on it:\n\n {2}https:\/\/\S+\/#token=[\w-]{43}\n/,
+      /Added device Tablet at the bench\. Open this link on the device:\n\n {2}https:\/\/\S+\/#token=[\w-]{43}\n/,
     );
-    expect(stdout).toMatch(/its SHA-256 must be\n\n {2}([0-9A-F]{2}:){31}[0-9A-F]{2}\n/);
+    expect(stdout).toMatch(/its SHA-256 fingerprint is:\n\n {2}([0-9A-F]{2}:){31}[0-9A-F]{2}\n/);
     expect(await cli('devices', 'add', 'tablet at the bench')).toMatchObject({
       code: 1,
       stderr: 'printraft: There is a device called tablet at the bench already: remove it first.\n',

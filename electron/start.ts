@@ -6,7 +6,7 @@
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
 import { directoryOf, intentOf } from './asked.ts';
-import { type Options, parseStartOptions, START_HELP } from './headless-options.ts';
+import { type Options, parseStartOptions } from './headless-options.ts';
 import type { AppProcess } from './launch/app-process.ts';
 import { askedLan } from './lan-address.ts';
 import { launch } from './launch/launch.ts';
@@ -20,10 +20,6 @@ const print = (line: string) => process.stdout.write(`${line}\n`);
 async function main(): Promise<void> {
   const own = process.argv.slice(2);
   const options = parseStartOptions(own);
-  if (options.help) {
-    process.stdout.write(START_HELP);
-    return;
-  }
   // Whoever listened may be gone (a closed terminal): no reason to leave the app alone.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   // Whoever started this with a channel (npm run dev) is not outlived.

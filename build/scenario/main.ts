@@ -1,13 +1,7 @@
 /** `npm run scenario -- FILE…`: plays scenarios of consensus and compares what happens with what they say. */
 import { readFile, writeFile } from 'node:fs/promises';
-import { parseArgs } from 'node:util';
+import { createProgram } from '../../electron/flags.ts';
 import { runScenario } from '../../electron/raft/testing/scenario/interpreter.ts';
-
-const HELP = `npm run scenario -- FILE…            plays each, and tells where it is not as the file says
-npm run scenario -- --write FILE…    writes what happens into the file
-
-The language: docs/scenarios.md. Scenarios: electron/raft/scenarios/.
-`;
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -35,19 +29,14 @@ function tellDifference(expected: readonly string[], actual: readonly string[]):
 }
 
 async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      write: { type: 'boolean', default: false },
-      help: { type: 'boolean', short: 'h', default: false },
-    },
-  });
-  if (values.help || positionals.length === 0) {
-    process.stdout.write(HELP);
-    process.exitCode = values.help ? 0 : 2;
-    return;
-  }
-  for (const file of positionals) if (!(await play(file, values.write))) process.exitCode = 1;
+  const program = createProgram('npm run scenario --')
+    .description('Run Raft scenarios and compare their output with the expected output in each file.')
+    .argument('<files...>', 'scenario files; see electron/raft/scenarios/ for examples')
+    .option('--write', 'update the expected output instead of comparing it', false)
+    .addHelpText('after', '\nThe scenario language is described in docs/scenarios.md.')
+    .parse();
+  const { write } = program.opts<{ write: boolean }>();
+  for (const file of program.args) if (!(await play(file, write))) process.exitCode = 1;
 }
 
 main().catch((cause: unknown) => {

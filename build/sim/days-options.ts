@@ -1,9 +1,9 @@
-/** The command line of `npm run sim:days`. Pure: arguments in, options or an Error with one sentence out. */
-import { parseArgs } from 'node:util';
-import { whole } from './options.ts';
+/** The command line of `npm run sim:days`. */
+import { createProgram, integerParser, UsageError } from '../../electron/flags.ts';
+import { seedOption } from './options.ts';
 
 export type SimDaysOptions = Readonly<{
-  /** The first seed, and how many from there on. */
+  /** The first seed. */
   seed: number;
   seeds: number;
   days: number;
@@ -11,48 +11,26 @@ export type SimDaysOptions = Readonly<{
   alwaysOn: number;
   five: boolean;
   trace: boolean;
-  help: boolean;
 }>;
 
-export const SIM_DAYS_HELP = `Simulates a shop from day to day: hours without a majority, and what became of writes.
-
-npm run sim:days [-- --seed N] [--seeds N] [--days N] [--machines N] [--always-on N] [--five] [--trace]
-
-  --seed N        the first seed (default 1)
-  --seeds N       how many seeds (default 1 where --seed is given, else 10)
-  --days N        how long, from a Monday on (default 30)
-  --machines N    how many, up to 12 (default 10)
-  --always-on N   how many of them are never switched off (default 0)
-  --five          let five vote from seven machines on, however seldom they are there
-  --trace         tell what happens
-  --help          show this
-`;
-
-/** @throws Error with what is wrong */
+/** @throws UsageError */
 export function parseSimDays(argv: readonly string[]): SimDaysOptions {
-  const { values } = parseArgs({
-    args: [...argv],
-    options: {
-      seed: { type: 'string' },
-      seeds: { type: 'string' },
-      days: { type: 'string' },
-      machines: { type: 'string' },
-      'always-on': { type: 'string' },
-      five: { type: 'boolean', default: false },
-      trace: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
-    },
-  });
-  const { seed, seeds, five, trace, help } = values;
-  const machines = whole('--machines', values.machines, 10, 3, 12);
-  return {
-    seed: whole('--seed', seed, 1, 0, 2 ** 31),
-    seeds: whole('--seeds', seeds, seed === undefined ? 10 : 1, 1, 10_000),
-    days: whole('--days', values.days, 30, 1, 366),
-    machines,
-    alwaysOn: whole('--always-on', values['always-on'], 0, 0, machines - 1),
-    five,
-    trace,
-    help,
-  };
+  const options = createProgram('npm run sim:days --')
+    .description('Simulate a shop whose computers are switched on and off, and report write availability.')
+    .addOption(seedOption())
+    .option('--seeds <n>', 'number of seeds; 1 with --seed', integerParser('--seeds', 1, 10_000), 10)
+    .option('--days <n>', 'days to simulate, starting on a Monday', integerParser('--days', 1, 366), 30)
+    .option('--machines <n>', 'number of computers, 3 to 12', integerParser('--machines', 3, 12), 10)
+    .option(
+      '--always-on <n>',
+      'computers that are never switched off',
+      integerParser('--always-on', 0, 11),
+      0,
+    )
+    .option('--five', 'use five voters with seven or more computers, regardless of uptime', false)
+    .option('--trace', 'print every event', false)
+    .parse(argv, { from: 'user' })
+    .opts<SimDaysOptions>();
+  if (options.alwaysOn >= options.machines) throw new UsageError('--always-on must be less than --machines.');
+  return options;
 }

@@ -1,7 +1,7 @@
 /** `npm run sim:days`: a shop from day to day, for some seeds, as a table. */
 import { type DaysResult, runDays } from '../../electron/membership/testing/days/run.ts';
 import { defaultRules } from '../../electron/membership/policy/types.ts';
-import { parseSimDays, SIM_DAYS_HELP, type SimDaysOptions } from './days-options.ts';
+import { parseSimDays, type SimDaysOptions } from './days-options.ts';
 
 const HOUR = 3_600_000;
 const print = (line: string) => process.stdout.write(`${line}\n`);
@@ -60,14 +60,8 @@ function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: Si
   print(`writable for ${share.toFixed(1)} % of the best possible; acknowledged writes lost: 0`);
 }
 
-function main(): void {
-  const options = parseSimDays(process.argv.slice(2));
-  if (options.help) process.stdout.write(SIM_DAYS_HELP);
-  else runAll(options);
-}
-
 try {
-  main();
+  runAll(parseSimDays(process.argv.slice(2)));
 } catch (cause) {
   process.stderr.write(`sim:days: ${cause instanceof Error ? cause.message : String(cause)}\n`);
   process.exitCode = 1;

@@ -1,7 +1,7 @@
 /** `npm run sim`: runs seeds of the simulators, and tells a failure so that it can be had again. */
 import type { RunOptions } from '../../electron/raft/testing/run-options.ts';
 import { type Figures, figuresLine, type Level, type LevelName, LEVELS, sum } from './levels.ts';
-import { parseSim, SIM_HELP, type SimOptions } from './options.ts';
+import { parseSim, type SimOptions } from './options.ts';
 import { shrink } from './shrink.ts';
 
 /** What is shown of a run that failed. */
@@ -62,10 +62,6 @@ async function runLevel(name: LevelName, options: SimOptions): Promise<boolean> 
 
 async function main(): Promise<void> {
   const options = parseSim(process.argv.slice(2));
-  if (options.help) {
-    process.stdout.write(SIM_HELP);
-    return;
-  }
   for (const name of options.levels)
     if (!(await runLevel(name, options))) {
       process.exitCode = 1;

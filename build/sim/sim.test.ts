@@ -5,21 +5,17 @@ import { shrink } from './shrink.ts';
 
 describe('npm run sim', () => {
   it('runs as many seeds as each level has, or the one that it is given', () => {
-    expect(parseSim([])).toMatchObject({
-      levels: ['core', 'shop'],
-      seed: 1,
-      seeds: undefined,
-      nodes: undefined,
-    });
+    expect(parseSim([])).toEqual({ levels: ['core', 'shop'], seed: 1, shrink: false });
+    expect(parseSim(['--seeds', '5', '--seed', '17'])).toMatchObject({ seed: 17, seeds: 5 });
     expect(parseSim(['--level', 'shop'])).toMatchObject({ levels: ['shop'] });
     expect(parseSim(['--seed', '17', '--nodes', '5'])).toMatchObject({ seed: 17, seeds: 1, nodes: 5 });
   });
 
   it.each([
-    ['--seed', 'x', '--seed is a whole number from 0 to 2147483648, not x.'],
+    ['--seed', 'x', '--seed must be a whole number from 0 to 2147483648, not "x".'],
     ['--steps', '-1', '--steps'],
-    ['--nodes', '9', '--nodes is a whole number from 3 to 7, not 9.'],
-    ['--level', 'x', '--level is core or shop, not x.'],
+    ['--nodes', '9', '--nodes must be a whole number from 3 to 7, not "9".'],
+    ['--level', 'x', 'Allowed choices are core, shop.'],
     ['--bogus', '1', '--bogus'],
   ])('says what is wrong with %s %s', (flag, value, sentence) => {
     expect(() => parseSim([`${flag}=${value}`])).toThrow(sentence);
@@ -34,7 +30,7 @@ describe('npm run sim:days', () => {
 
   it('has at least one machine that comes and goes', () => {
     expect(() => parseSimDays(['--machines', '3', '--always-on', '3'])).toThrow(
-      '--always-on is a whole number from 0 to 2, not 3.',
+      '--always-on must be less than --machines.',
     );
   });
 });

@@ -1,109 +1,156 @@
-/** The command line, from arguments to exit code. Effects come in: streams, signal, environment. */
+/** The `printraft` program: global options, output and exit codes. */
 import { randomUUID } from 'node:crypto';
+import { type Command, CommanderError } from 'commander';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { messageOf } from '../../shared/contract/message-of.ts';
-import { UsageError } from '../flags.ts';
+import { beforeTerminator, createProgram, parseAddress, toUsageError, UsageError } from '../flags.ts';
 import type { Address } from '../links/types.ts';
-import type { Told } from './commands.ts';
+import { addDeviceCommands } from './commands/devices.ts';
+import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
+import { addMemberCommands } from './commands/members.ts';
+import { addRecordCommands, withStatusLabels } from './commands/records.ts';
+import { addShopCommands } from './commands/shops.ts';
+import { addStatusCommands } from './commands/status.ts';
+import { type CliContext, keyOption } from './context.ts';
 import { exchangeWith } from './exchange.ts';
 import { EXIT, Failure, type FileError, FileRefused, type Reason, UnknownOutcome } from './failure.ts';
-import { type Invocation, parseInvocation } from './invocation.ts';
 import { readLines } from './lines.ts';
 import { runMenu } from './menu.ts';
-import { type Shop, shopOf } from './shop.ts';
-import { tellErrors } from './tell-import.ts';
+import { shopOf } from './shop.ts';
 import { visible, visibleJson } from './text.ts';
 import { createClient } from './workstation-client.ts';
 
-export type Surroundings = Readonly<{
+export type CliEnvironment = Readonly<{
+  /** The arguments after the script name. */
   argv: readonly string[];
   env: Readonly<Record<string, string | undefined>>;
   stdin: NodeJS.ReadableStream & { isTTY?: boolean };
   stdout: NodeJS.WritableStream & { isTTY?: boolean };
   stderr: NodeJS.WritableStream;
-  /** Ends whatever is under way. */
+  /** Aborted on Ctrl-C. Cancels requests in flight. */
   interruption: AbortController;
 }>;
 
-/** Carries the command line out and says what came of it. Resolves with the exit code. */
-export async function run(around: Surroundings): Promise<number> {
-  const { argv, env, stdout, stderr } = around;
+type GlobalOptions = Readonly<{ http?: string; json?: true; key?: string }>;
+
+const DEFAULT_HTTP = '127.0.0.1:5100';
+
+const HELP_FOOTER = `
+Exit codes:
+  0  success
+  1  rejected by the shop
+  2  invalid command line; nothing was sent
+  3  workstation unreachable or shop read-only; nothing was changed
+  4  outcome unknown; the error message explains how to check or retry
+
+In scripts, use: npm run --silent printraft -- <command> --json`;
+
+/** Runs one command and prints its result or error. Resolves with the exit code. */
+export async function run(environment: CliEnvironment): Promise<number> {
   try {
-    const invocation = parseInvocation(argv, env);
-    const told = await carryOut(invocation, around);
-    if (told === null) return EXIT.done;
-    stdout.write(asksForJson(argv) ? `${visibleJson(told.json)}\n` : told.text);
+    await buildProgram(environment).parseAsync(environment.argv, { from: 'user' });
     return EXIT.done;
   } catch (cause) {
-    const refusal = refusalOf(cause);
-    if (asksForJson(argv)) stdout.write(`${visibleJson(refusal)}\n`);
-    else {
-      if (cause instanceof FileRefused) stderr.write(tellErrors(cause.file, cause.errors));
-      stderr.write(`printraft: ${visible(sentenceOf(refusal, cause))}\n`);
-    }
-    return EXIT[refusal.reason];
+    if (!(cause instanceof CommanderError)) return reportError(cause, environment);
+    return cause.exitCode === 0 ? EXIT.done : reportError(toUsageError(cause), environment);
   }
 }
 
-/** Null where everything is said already. */
-async function carryOut(invocation: Invocation, around: Surroundings): Promise<Told | null> {
-  const { stdin, stdout, interruption } = around;
-  switch (invocation.kind) {
-    case 'help':
-      stdout.write(invocation.text);
-      return null;
-    case 'client': {
-      const lines = readLines(stdin, stdout, interruption.signal, () => interruption.abort());
-      const say = (text: string) => void stdout.write(text);
-      const shop = shopOn(invocation.address, randomUUID, interruption.signal);
-      await runMenu({ shop, lines, say }).finally(() => lines.close());
-      return null;
-    }
-    case 'command': {
-      const { command, input, address, key } = invocation;
-      return command.run(
-        shopOn(address, () => key ?? randomUUID(), interruption.signal),
-        input,
+function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Command {
+  const { signal } = interruption;
+  const write = (text: string) => void stdout.write(text);
+  const program = createProgram('printraft')
+    .description('Manage a PrintRaft shop through a running workstation.')
+    .option('--http <host:port>', `workstation address (default: PRINTRAFT_HTTP, or ${DEFAULT_HTTP})`)
+    .option('--json', 'print the result or error as one JSON document on stdout')
+    // Parsed here so that it may precede the command. Only commands that declare it accept it.
+    .addOption(keyOption().hideHelp())
+    .helpCommand(false)
+    .configureHelp({ showGlobalOptions: true })
+    .configureOutput({ writeOut: write })
+    .addHelpText('afterAll', HELP_FOOTER)
+    .exitOverride();
+  const globals = () => program.opts<GlobalOptions>();
+
+  program.hook('preAction', (_, command) => {
+    if (globals().key !== undefined && !command.options.some(({ long }) => long === '--key'))
+      command.error("this command does not support '--key'");
+    const empty = command.registeredArguments.find((_argument, n) => command.args[n] === '');
+    if (empty !== undefined) command.error(`missing required argument '${empty.name()}'`);
+  });
+
+  const context: CliContext = {
+    api: () => {
+      const { http, key } = globals();
+      const address = workstationAddress(http, env['PRINTRAFT_HTTP']);
+      const newKey = () => key ?? randomUUID();
+      return shopOf(
+        createClient({ exchange: exchangeWith(address), place: formatAddress(address), newKey, signal }),
       );
-    }
+    },
+    print: (json, text) => write(globals().json ? `${visibleJson(json)}\n` : text),
+    printSuccess: (message, details) => context.print({ success: true, ...details }, `${visible(message)}\n`),
+  };
+
+  program.commandsGroup('Records:');
+  addRecordCommands(program, context);
+  addImportExportCommands(program, context);
+  program
+    .command('client')
+    .description('Open the interactive menu of the original Python client.')
+    .addHelpText('after', '\nExit with 8, Ctrl-D or Ctrl-C. You can also pipe in answers, one per line.')
+    .action(async () => {
+      if (globals().json) program.error("this command does not support '--json'");
+      const shop = context.api();
+      const lines = readLines(stdin, stdout, signal, () => interruption.abort());
+      await runMenu({ shop, lines, say: write }).finally(() => lines.close());
+    });
+
+  program.commandsGroup('Workstations:');
+  addStatusCommands(program, context);
+  addMemberCommands(program, context);
+  addShopCommands(program, context);
+  addDeviceCommands(program, context);
+  return program;
+}
+
+/** The flag overrides the environment variable. An empty variable counts as unset. */
+function workstationAddress(flag: string | undefined, variable = ''): Address {
+  const source = flag === undefined ? 'PRINTRAFT_HTTP' : '--http';
+  const address = parseAddress(source, flag ?? (variable || DEFAULT_HTTP));
+  if (address.port === 0) throw new UsageError(`${source} needs a port from 1 to 65535.`);
+  return address;
+}
+
+/** Prints the error and returns its exit code. */
+function reportError(cause: unknown, { argv, stdout, stderr }: CliEnvironment): number {
+  const document = toErrorDocument(cause);
+  // Parsing may have failed before it reached --json.
+  if (beforeTerminator(argv).includes('--json')) {
+    stdout.write(`${visibleJson(document)}\n`);
+  } else {
+    if (cause instanceof FileRefused) stderr.write(formatFileErrors(cause.file, cause.errors));
+    const hint =
+      cause instanceof UnknownOutcome ? ` To retry safely, run the same command with --key ${cause.key}` : '';
+    stderr.write(`printraft: ${visible(withStatusLabels(document.error) + hint)}\n`);
   }
+  return EXIT[document.reason];
 }
 
-function shopOn(address: Address, newKey: () => string, signal: AbortSignal): Shop {
-  return shopOf(
-    createClient({ exchange: exchangeWith(address), place: formatAddress(address), newKey, signal }),
-  );
-}
-
-/** Also where the command line could not be read to its end. */
-function asksForJson(argv: readonly string[]): boolean {
-  const end = argv.indexOf('--');
-  return (end < 0 ? argv : argv.slice(0, end)).includes('--json');
-}
-
-type Refusal = Readonly<{
+/** The --json output of a failed command. Scripts rely on these fields. */
+type ErrorDocument = Readonly<{
   success: false;
   error: string;
   reason: Reason;
   idempotency_key?: string;
-  /** Of a file. */
   errors?: readonly FileError[];
 }>;
 
-/** The document of --json: the contract's refusal, and what a script needs beside it. */
-function refusalOf(cause: unknown): Refusal {
-  const error = messageOf(cause);
-  if (cause instanceof UsageError) return { success: false, error, reason: 'usage' };
-  if (cause instanceof UnknownOutcome) {
-    return { success: false, error, reason: 'unknown', idempotency_key: cause.key };
-  }
-  if (cause instanceof FileRefused)
-    return { success: false, error, reason: cause.reason, errors: cause.errors };
-  if (cause instanceof Failure) return { success: false, error, reason: cause.reason };
-  return { success: false, error: `A fault in the program (${error}).`, reason: 'fault' };
-}
-
-function sentenceOf({ error }: Refusal, cause: unknown): string {
-  if (!(cause instanceof UnknownOutcome)) return error;
-  return `${error} The same command with --key ${cause.key} asks again, and does nothing twice.`;
+function toErrorDocument(cause: unknown): ErrorDocument {
+  const base = { success: false, error: messageOf(cause) } as const;
+  if (cause instanceof UsageError) return { ...base, reason: 'usage' };
+  if (cause instanceof UnknownOutcome) return { ...base, reason: cause.reason, idempotency_key: cause.key };
+  if (cause instanceof FileRefused) return { ...base, reason: cause.reason, errors: cause.errors };
+  if (cause instanceof Failure) return { ...base, reason: cause.reason };
+  return { ...base, error: `Internal error (${base.error}).`, reason: 'fault' };
 }

@@ -18,6 +18,7 @@ import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
 import { Failure } from './failure.ts';
 import type { WorkstationClient } from './workstation-client.ts';
 
+export type NewPrinter = Readonly<{ id: string; company: string; model: string }>;
 /** Weights in grams. */
 export type NewFilament = Readonly<{
   id: string;
@@ -37,7 +38,7 @@ export type NewJob = Readonly<{
 /** Every call rejects with Failure. */
 export type Shop = Readonly<{
   printers: () => Promise<PrinterRow[]>;
-  addPrinter: (printer: Readonly<{ id: string; company: string; model: string }>) => Promise<void>;
+  addPrinter: (printer: NewPrinter) => Promise<void>;
   filaments: () => Promise<FilamentRow[]>;
   addFilament: (filament: NewFilament) => Promise<void>;
   /** Those of one status, in any letter case, or all. */

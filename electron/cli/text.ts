@@ -46,3 +46,12 @@ export function freestanding(text: string): string {
   const begun = widthOf(` ${text}`) === 1 + widthOf(text) ? text : CIRCLE + text;
   return widthOf(`${begun} `) === widthOf(begun) + 1 ? begun : begun + CIRCLE;
 }
+
+/** Formats epoch seconds as local `YYYY-MM-DD HH:MM`, or as a dash if missing or out of range. */
+export function formatTime(seconds: number | undefined): string {
+  const date = new Date((seconds ?? Number.NaN) * 1000);
+  if (Number.isNaN(date.getTime())) return '–';
+  const two = (part: number) => String(part).padStart(2, '0');
+  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
+  return `${day} ${two(date.getHours())}:${two(date.getMinutes())}`;
+}

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportAnswer } from '../../shared/contract/imports.ts';
-import { tellErrors, tellImport } from './tell-import.ts';
+import type { ImportAnswer } from '../../../shared/contract/imports.ts';
+import { formatFileErrors, formatImport } from './import-export.ts';
 
-const NOTHING: ImportAnswer = {
+const EMPTY: ImportAnswer = {
   ...{ kind: 'spools', applied: false, counts: { creates: 0, changes: 0, same: 0, errors: 0, warnings: 0 } },
   ...{ creates: [], changes: [], errors: [], warnings: [], ignored: [] },
 };
 
-describe('a file', () => {
-  it('is told row by row before it is brought in', () => {
-    const answer: ImportAnswer = {
-      ...NOTHING,
+describe('formatImport', () => {
+  it('lists the rows of a dry run in file order', () => {
+    const result: ImportAnswer = {
+      ...EMPTY,
       counts: { creates: 2, changes: 1, same: 4, errors: 0, warnings: 0 },
       creates: [
         { line: 5, id: 'X1', generated: false },
@@ -19,36 +19,36 @@ describe('a file', () => {
       changes: [{ line: 3, id: 'S2' }],
       ignored: ['Shelf height'],
     };
-    expect(tellImport('s.csv', answer)).toBe(
+    expect(formatImport('s.csv', result)).toBe(
       [
-        's.csv holds spools: 2 would be added, 1 changed, 4 are so already.',
+        's.csv contains spools: 2 to add, 1 to update, 4 unchanged.',
         '',
-        'LINE  WHAT    ID',
-        '2     add     S-0007 or the next',
-        '3     change  S2',
+        'LINE  ACTION  ID',
+        '2     add     S-0007 (or next free ID)',
+        '3     update  S2',
         '5     add     X1',
         '',
-        'Columns that nothing is known of are left out: Shelf height',
+        'Ignored unknown columns: Shelf height',
         '',
-        'Nothing was changed: this was a dry run.',
+        'Dry run: nothing was changed.',
         '',
       ].join('\n'),
     );
   });
 
-  it('is told as it was brought in, with what came over otherwise, and how much is not told', () => {
-    const answer: ImportAnswer = {
-      ...{ ...NOTHING, kind: 'spoolman', applied: true },
+  it('shows warnings and counts omitted rows', () => {
+    const result: ImportAnswer = {
+      ...{ ...EMPTY, kind: 'spoolman', applied: true },
       counts: { creates: 900, changes: 0, same: 1, errors: 0, warnings: 3 },
       creates: [{ path: '[0].filament', id: 'F-SM-1' }],
       warnings: [{ path: '[0].comment', message: 'only the first 500 characters are kept' }],
     };
-    expect(tellImport('a\u001b.json', answer)).toBe(
+    expect(formatImport('a\u001b.json', result)).toBe(
       [
-        'a\\u{1b}.json is brought in: 900 added, 0 changed, 1 were so already.',
+        'Imported a\\u{1b}.json: 900 added, 0 updated, 1 unchanged.',
         '',
-        'PLACE         WHAT   ID',
-        '[0].filament  added  F-SM-1',
+        'PATH          ACTION  ID',
+        '[0].filament  added   F-SM-1',
         '… and 899 more',
         '',
         'a\\u{1b}.json: [0].comment: only the first 500 characters are kept',
@@ -59,7 +59,7 @@ describe('a file', () => {
   });
 });
 
-it('what is wrong stands at its place, as editors find it', () => {
+it('formats errors as file:line:column', () => {
   const errors = [
     { line: 3, character: 12, column: 'Hex', path: 'line 3, Hex', message: 'must be a colour' },
     { line: 4, character: 7, path: 'line 4, 7', message: 'A quote that is never closed.' },
@@ -67,7 +67,7 @@ it('what is wrong stands at its place, as editors find it', () => {
     { path: '[3].density', message: 'must be a number' },
     { path: '', message: 'Split it.' },
   ];
-  expect(tellErrors('f.csv', errors).split('\n')).toEqual([
+  expect(formatFileErrors('f.csv', errors).split('\n')).toEqual([
     'f.csv:3:12: Hex: must be a colour',
     'f.csv:4:7: A quote that is never closed.',
     'f.csv:5: still has spools',

@@ -1,0 +1,68 @@
+/** `devices`: tablets, phones and scripts that use this workstation over HTTPS. */
+import type { Command } from 'commander';
+import type { DeviceAdded, DeviceList } from '../../../shared/contract/devices.ts';
+import type { CliContext } from '../context.ts';
+import { table } from '../table.ts';
+import { formatTime, visible } from '../text.ts';
+
+export function addDeviceCommands(program: Command, { api, print }: CliContext): void {
+  const devices = program.command('devices').description('Manage access from tablets and other devices.');
+
+  devices
+    .command('list')
+    .description('List the devices with access to this workstation.')
+    .action(async () => {
+      const result = await api().devices();
+      print(result, formatDevices(result));
+    });
+
+  devices
+    .command('add <name>')
+    .description('Add a device and show its access link.')
+    .action(async (name: string) => {
+      const result = await api().addDevice(name);
+      print(result, formatDeviceAdded(result));
+    });
+
+  devices
+    .command('remove <name>')
+    .description("Revoke a device's access immediately.")
+    .action(async (name: string) => {
+      const result = await api().removeDevice(name);
+      print(result, `Removed device ${visible(result.removed)}.\n`);
+    });
+}
+
+export function formatDevices({ lan, devices }: DeviceList): string {
+  const access =
+    lan === null
+      ? 'Device access is off. To turn it on, restart the workstation with --lan-http.\n'
+      : `Address: ${visible(lan.origins.join(', '))}\nCertificate SHA-256: ${visible(lan.fingerprint)}\n`;
+  if (devices.length === 0) return `No devices found.\n\n${access}`;
+  const rows = table(
+    [
+      { title: 'DEVICE', cell: ({ name }) => name },
+      { title: 'ADDED', cell: ({ createdAt }) => formatTime(createdAt / 1000) },
+      { title: 'LAST USED', cell: ({ lastUsedDay }) => lastUsedDay ?? 'never' },
+    ],
+    devices,
+  );
+  return `${rows}\n${access}`;
+}
+
+export function formatDeviceAdded({ device, token, url, lan }: DeviceAdded): string {
+  const others = lan.origins.slice(1);
+  const alternatives =
+    others.length === 0 ? '' : `\nThe same token also works at ${visible(others.join(', '))}.\n`;
+  return `Added device ${visible(device.name)}. Open this link on the device:
+
+  ${visible(url)}
+${alternatives}
+The browser will warn about the certificate. Check that its SHA-256 fingerprint is:
+
+  ${visible(lan.fingerprint)}
+
+For API requests, send: Authorization: Bearer ${visible(token)}
+The token is shown only once. Anyone who has it can use the console until you run "printraft devices remove".
+`;
+}

@@ -1,0 +1,133 @@
+/** `import` and `export`. */
+import type { Command } from 'commander';
+import { type ExportName, EXPORTS, FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
+import { errorCount, type ImportAnswer, problemErrors } from '../../../shared/contract/imports.ts';
+import { UsageError } from '../../flags.ts';
+import { type CliContext, keyOption } from '../context.ts';
+import { Failure, type FileError, FileRefused } from '../failure.ts';
+import { keep, readBytes } from '../files.ts';
+import { table } from '../table.ts';
+import { visible } from '../text.ts';
+
+const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
+  filament: 'Export filament products as CSV.',
+  printers: 'Export printers as CSV.',
+  spools: 'Export spools as CSV.',
+  jobs: 'Export all jobs, including finished ones, as CSV.',
+  activity: 'Export the activity log as CSV.',
+  everything: 'Export all records and their history as JSON.',
+};
+
+export function addImportExportCommands(program: Command, { api, print, printSuccess }: CliContext): void {
+  program
+    .command('import <file>')
+    .description('Import a CSV file, or JSON from PrintRaft, Spoolman or the original Python system.')
+    .option('--kind <kind>', `file contents: ${FILE_KINDS.join(', ')} (default: detect)`, parseKind)
+    .option('--dry-run', 'preview the changes without applying them')
+    .addOption(keyOption())
+    .action(async (path: string, { kind, dryRun }: { kind?: FileKind; dryRun?: true }) => {
+      const send = dryRun ? api().planImport : api().bringIn;
+      const result = await send(kind ?? null, await readBytes(path)).catch((cause: unknown) => {
+        if (!(cause instanceof Failure) || cause.problem?.errors === undefined) throw cause;
+        throw new FileRefused(cause.message, path, cause.problem.errors, { cause });
+      });
+      if (result.errors.length > 0) {
+        const message = `Nothing would be imported: ${errorCount(result.counts.errors)}.`;
+        throw new FileRefused(message, path, problemErrors(result.errors));
+      }
+      print({ success: true, ...result }, formatImport(path, result));
+    });
+
+  const group = program.command('export').description('Export records as CSV or JSON.');
+  for (const name of [...EXPORTS, 'activity'] as const) {
+    group
+      .command(name)
+      .description(EXPORT_DESCRIPTIONS[name])
+      .option('--out <file>', 'write to a file instead of stdout')
+      .option('--local', "use this workstation's copy; works while the shop is read-only")
+      .action(async ({ out, local }: { out?: string; local?: true }) => {
+        const download = () =>
+          local ? api().exported(name, 'local') : api().exported(name, 'linearizable').catch(suggestLocal);
+        if (out !== undefined) {
+          printSuccess(`Saved ${out}.`, { file: out, bytes: await keep(out, download) });
+          return;
+        }
+        // A program reading the pipe would treat the byte order mark as part of the first column name.
+        const text = (await download()).replace(/^\uFEFF/, '');
+        print(name === 'everything' ? JSON.parse(text) : { success: true, csv: text }, text);
+      });
+  }
+}
+
+function parseKind(text: string): FileKind {
+  const kind = FILE_KINDS.find((name) => name === text.toLowerCase());
+  if (kind !== undefined) return kind;
+  throw new UsageError(`--kind must be one of ${FILE_KINDS.join(', ')}, not "${text}".`);
+}
+
+/** A workstation that has lost its majority can still export its own copy. */
+function suggestLocal(cause: unknown): never {
+  if (!(cause instanceof Failure) || cause.problem?.status !== 503 || cause.problem.code === 'exportsBusy')
+    throw cause;
+  const hint = "Use --local to export this workstation's copy, which may be missing recent changes.";
+  throw new Failure('unavailable', `${cause.message.replace(/\.$/, '')}. ${hint}`, { cause });
+}
+
+const KIND_LABELS: Readonly<Record<FileKind, string>> = {
+  filament: 'filament',
+  printers: 'printers',
+  spools: 'spools',
+  jobs: 'jobs',
+  everything: 'a full PrintRaft export',
+  spoolman: 'Spoolman data',
+  original: 'data from the original Python system',
+};
+
+export function formatImport(file: string, result: ImportAnswer): string {
+  const { kind, applied, counts, warnings, ignored, left, leftOut } = result;
+  const { creates, changes, same } = counts;
+  const summary = applied
+    ? `Imported ${file}: ${creates} added, ${changes} updated, ${same} unchanged.`
+    : `${file} contains ${KIND_LABELS[kind]}: ${creates} to add, ${changes} to update, ${same} unchanged.`;
+  const parts = [`${visible(summary)}\n`, formatRows(result)];
+  if (warnings.length > 0) {
+    const notes = warnings.map(({ path = '', message }) => ({ path, message }));
+    parts.push(formatFileErrors(file, notes) + andMore(counts.warnings - warnings.length));
+  }
+  if (ignored.length > 0) parts.push(`Ignored unknown columns: ${visible(ignored.join(', '))}\n`);
+  if (leftOut !== undefined) parts.push(`Skipped ${leftOut}; see the warnings above.\n`);
+  if (left !== undefined) parts.push(`Import the same file again for the remaining ${left}.\n`);
+  if (!applied) parts.push('Dry run: nothing was changed.\n');
+  return parts.filter((part) => part !== '').join('\n');
+}
+
+function formatRows({ creates, changes, counts, applied }: ImportAnswer): string {
+  const rows = [
+    ...creates.map((row) => ({ ...row, action: applied ? 'added' : 'add' })),
+    ...changes.map((row) => ({ ...row, action: applied ? 'updated' : 'update' })),
+  ].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  if (rows.length === 0) return '';
+  const hasLines = rows.some(({ line }) => line !== undefined);
+  const text = table(
+    [
+      { title: hasLines ? 'LINE' : 'PATH', cell: ({ line, path = '' }) => String(line ?? path) },
+      { title: 'ACTION', cell: ({ action }) => action },
+      { title: 'ID', cell: ({ id, generated = false }) => (generated ? `${id} (or next free ID)` : id) },
+    ],
+    rows,
+  );
+  return text + andMore(counts.creates + counts.changes - rows.length);
+}
+
+const andMore = (count: number) => (count > 0 ? `… and ${count} more\n` : '');
+
+/** Formats errors like a compiler, so that editors can jump to them: `spools.csv:3:21: Hex: must be a colour`. */
+export function formatFileErrors(file: string, errors: readonly FileError[]): string {
+  return errors
+    .map(({ line, character, column = '', path, message }) => {
+      const position = [file, line, character].filter((part) => part !== undefined).join(':');
+      const parts = line === undefined ? [file, path, message] : [position, column, message];
+      return `${visible(parts.filter((part) => part !== '').join(': '))}\n`;
+    })
+    .join('');
+}

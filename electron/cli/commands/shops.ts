@@ -1,0 +1,175 @@
+/** `shops`, for a workstation that is not in a shop yet. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Command, Option } from 'commander';
+import { type Address, formatAddress, readLinkAddress } from '../../../shared/contract/address.ts';
+import type { Action, Lobby } from '../../../shared/contract/membership.ts';
+import { UsageError } from '../../flags.ts';
+import type { CliContext } from '../context.ts';
+import { Failure } from '../failure.ts';
+import type { Shop } from '../shop.ts';
+import { table } from '../table.ts';
+import { visible } from '../text.ts';
+
+const POLL_INTERVAL_MS = 200;
+/** After this the command exits, and the workstation keeps trying. */
+const JOIN_TIMEOUT_MS = 60_000;
+
+type NameOptions = Readonly<{ name?: string }>;
+const nameOption = () => new Option('--name <name>', 'name for this workstation (default: its current name)');
+
+export function addShopCommands(program: Command, context: CliContext): void {
+  const { api, print, printSuccess } = context;
+
+  const shops = program
+    .command('shops')
+    .description('List shops on the network, join one or create one.')
+    .action(async () => {
+      const state = await fetchJoinState(api());
+      print(state, formatJoinState(state));
+    });
+
+  shops
+    .command('join')
+    .description('Ask to join a shop, and show the six-digit code to compare.')
+    .argument('<shop>', 'shop name, or HOST[:PORT] of one of its workstations')
+    .addOption(nameOption())
+    .action(async (target: string, options: NameOptions) => {
+      const state = await fetchJoinState(api());
+      const name = options.name ?? state.name;
+      const [match, duplicate] = state.shops.filter(
+        ({ shop }) => shop.toLowerCase() === target.toLowerCase(),
+      );
+      if (duplicate !== undefined)
+        throw new Failure('refused', `More than one shop is named "${target}". Use an address instead.`);
+      await sendAndWait(
+        context,
+        match === undefined
+          ? { action: 'joinAt', name, address: parsePeerAddress(target) }
+          : { action: 'join', name, clusterId: match.clusterId },
+      );
+    });
+
+  shops
+    .command('confirm <code>')
+    .description('Confirm the code shown on the other workstation, then wait for approval.')
+    .action(async (code: string) => {
+      const { joining } = await fetchJoinState(api());
+      if (joining.phase !== 'compare') throw new Failure('refused', 'There is no code to confirm.');
+      if (joining.digits !== code.replace(/\s/g, ''))
+        throw new Failure(
+          'refused',
+          `The codes do not match (this workstation has ${joining.digits}). Someone may be intercepting the connection.`,
+        );
+      await sendAndWait(context, { action: 'confirm' });
+    });
+
+  shops
+    .command('join-with <invitation>')
+    .description('Join a shop with an invitation.')
+    .addOption(nameOption())
+    .action(async (invitation: string, options: NameOptions) => {
+      const { name } = await fetchJoinState(api());
+      await sendAndWait(context, { action: 'joinWith', name: options.name ?? name, invitation });
+    });
+
+  shops
+    .command('found <shop>')
+    .description('Create a shop on this workstation.')
+    .addOption(nameOption())
+    .action(async (shop: string, options: NameOptions) => {
+      const { name } = await fetchJoinState(api());
+      await sendAndWait(context, { action: 'found', name: options.name ?? name, shop });
+    });
+
+  shops
+    .command('cancel')
+    .description('Cancel the current join request.')
+    .action(async () => {
+      await fetchJoinState(api());
+      await api().manage({ action: 'cancel' });
+      printSuccess('Cancelled.');
+    });
+
+  shops
+    .command('start-over')
+    .description("Archive the data from this workstation's previous shop.")
+    .action(async () => {
+      await fetchJoinState(api());
+      await api().manage({ action: 'startOver' });
+      printSuccess('Archived the old data. This workstation can now join a shop.');
+    });
+}
+
+/** Parses the HOST[:PORT] on which another workstation listens. @throws UsageError */
+export function parsePeerAddress(text: string): Address {
+  const address = readLinkAddress(text);
+  if (address !== null) return address;
+  throw new UsageError(`Expected an address such as 192.168.1.7, cnc-pc:7100 or [fd00::7], not "${text}".`);
+}
+
+/** Rejects with Failure if the workstation is already in a shop. */
+async function fetchJoinState(api: Shop): Promise<Lobby> {
+  const { lobby, shop } = await api.membership();
+  if (lobby !== null) return lobby;
+  throw new Failure('refused', `This workstation is already in the shop "${shop}".`);
+}
+
+/** Sends the action, then polls until joining succeeds, fails or needs its code confirmed. */
+async function sendAndWait({ api, print, printSuccess }: CliContext, action: Action): Promise<void> {
+  await api().manage(action);
+  let joining: Lobby['joining'] = { phase: 'idle' };
+  const deadline = performance.now() + JOIN_TIMEOUT_MS;
+  while (performance.now() < deadline) {
+    const { lobby, shop } = await api().membership();
+    if (lobby === null) {
+      printSuccess(`This workstation is now part of ${shop}.`, { shop });
+      return;
+    }
+    ({ joining } = lobby);
+    if (joining.phase === 'failed') throw new Failure('refused', joining.sentence);
+    if (joining.phase === 'compare' && !joining.confirmed) {
+      print(joining, formatProgress(joining));
+      return;
+    }
+    await delay(POLL_INTERVAL_MS);
+  }
+  const status = 'sentence' in joining ? joining.sentence : 'The request has not been approved yet.';
+  throw new Failure(
+    'unknown',
+    `${status} Joining continues in the background; check with "printraft shops".`,
+  );
+}
+
+function formatJoinState({ shops, joining, former }: Lobby): string {
+  const notice = former === null ? '' : `${visible(`${former.shop}: ${former.sentence}`)}\n`;
+  return notice + formatShops(shops) + formatProgress(joining);
+}
+
+function formatShops(shops: Lobby['shops']): string {
+  if (shops.length === 0) return 'No shops found on this network.\n';
+  return table(
+    [
+      { title: 'SHOP', cell: ({ shop }) => shop },
+      { title: 'WORKSTATIONS', cell: ({ workstations }) => workstations.map(({ name }) => name).join(', ') },
+      {
+        title: 'ADDRESS',
+        cell: ({ workstations: [first] }) => (first === undefined ? '–' : formatAddress(first.address)),
+      },
+    ],
+    shops,
+  );
+}
+
+function formatProgress(joining: Lobby['joining']): string {
+  switch (joining.phase) {
+    case 'idle':
+      return '';
+    case 'connecting':
+    case 'failed':
+      return `${visible(joining.sentence)}\n`;
+    case 'compare':
+      return joining.confirmed
+        ? `Waiting for a workstation in ${visible(joining.shop)} to approve code ${joining.digits}.\n`
+        : `Your code is ${joining.digits}. If a workstation in ${visible(joining.shop)} shows the same code, approve the request there, then run:\n\n  printraft shops confirm ${joining.digits}\n`;
+  }
+}

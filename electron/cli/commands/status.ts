@@ -1,0 +1,94 @@
+/** `status`, `leader` and `peers`. */
+import type { Command } from 'commander';
+import { formatAddress } from '../../../shared/contract/address.ts';
+import { awaited } from '../../../shared/contract/health-words.ts';
+import type { MembershipAnswer } from '../../../shared/contract/membership-rest.ts';
+import type { Leader, NodeStatusAnswer, Peer } from '../../../shared/contract/v1.ts';
+import { ENGLISH } from '../../../shared/words/words.ts';
+import type { CliContext } from '../context.ts';
+import { table } from '../table.ts';
+import { visible } from '../text.ts';
+
+/** Null if the server has no membership endpoint, like the original Python system. */
+type Details = Pick<MembershipAnswer, 'mode' | 'members' | 'waitingFor'> | null;
+type Row = Readonly<{ name: string; reachable: boolean; leader: boolean }>;
+
+export function addStatusCommands(program: Command, { api, print }: CliContext): void {
+  const fetchDetails = () =>
+    api()
+      .membership()
+      .catch(() => null);
+
+  program
+    .command('status')
+    .description('Show whether the shop is accepting changes.')
+    .action(async () => {
+      const status = await api().status();
+      print(status, formatStatus(status, await fetchDetails()));
+    });
+
+  program
+    .command('leader')
+    .description('Show the current leader.')
+    .action(async () => {
+      const result = await api().leader();
+      print(result, formatLeader(result.leader, await fetchDetails()));
+    });
+
+  program
+    .command('peers')
+    .description('Show which workstations are online.')
+    .action(async () => {
+      const result = await api().peers();
+      print(result, formatRows(toRows(result.peers, null, await fetchDetails())));
+    });
+}
+
+/** Prefers names to addresses: on a LAN, every workstation has the same loopback HTTP address. */
+function toRows(peers: readonly Peer[], leader: Leader | null, details: Details): readonly Row[] {
+  if (details !== null) return details.members;
+  return peers.map((peer) => ({
+    name: formatAddress(peer),
+    reachable: peer.status === 'alive',
+    leader: leader !== null && formatAddress(leader) === formatAddress(peer),
+  }));
+}
+
+function formatRows(rows: readonly Row[]): string {
+  if (rows.length === 0) return 'This workstation is not in a shop yet.\n';
+  return table(
+    [
+      { title: 'WORKSTATION', cell: ({ name }) => name },
+      {
+        title: 'STATUS',
+        cell: ({ reachable, leader }) => (reachable ? 'online' : 'offline') + (leader ? ', leader' : ''),
+      },
+    ],
+    rows,
+  );
+}
+
+function formatLeader(leader: Leader, details: Details): string {
+  const name = details?.members.find(({ id }) => id === leader.node_id)?.name;
+  return `The leader is ${visible(name ?? `${leader.node_id} on ${formatAddress(leader)}`)}.\n`;
+}
+
+export function formatStatus({ leader, peers }: NodeStatusAnswer, details: Details = null): string {
+  const rows = toRows(peers, leader, details);
+  if (rows.length === 0) return formatRows(rows);
+  const online = rows.filter((row) => row.reachable).length;
+  const count = `${online} of ${rows.length} ${rows.length === 1 ? 'workstation' : 'workstations'} online.`;
+  const leaderName = details === null ? leader?.node_id : rows.find((row) => row.leader)?.name;
+  // A shop with a leader can still be read-only, for example while a disk is stalled.
+  const mode =
+    details?.mode === 'readingOnly' ? 'Read-only: see the Shop page for details.' : 'Accepting changes.';
+  const state = leaderName === undefined ? explainNoLeader(details) : `The leader is ${leaderName}. ${mode}`;
+  return `${count} ${visible(state)}\n\n${formatRows(rows)}`;
+}
+
+function explainNoLeader(details: Details): string {
+  if (details === null) return 'No leader: read-only until a majority is back online.';
+  // A majority may be reachable and still follow a leader that is not.
+  if (details.waitingFor === null) return 'Cannot reach a leader. If this continues, check the network.';
+  return `No leader: read-only, waiting for ${awaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network.`;
+}

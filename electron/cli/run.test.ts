@@ -1,0 +1,364 @@
+/** The whole CLI against a one-node shop, both in this process. */
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
+import { exportShop } from '../../shared/transfer/export.ts';
+import { shopOf } from '../../shared/transfer/testing/shops.ts';
+import { runNode } from '../run-node.ts';
+import { freePorts } from '../testing/free-ports.ts';
+import { emptyPlace } from '../testing/place.ts';
+import { until } from '../testing/until.ts';
+import { listen, runCli } from './testing/run-cli.ts';
+
+let address: string;
+
+const cli = (line: string, ...more: string[]) =>
+  runCli(address, [...line.split(' ').filter(Boolean), ...more]);
+
+/** The exit code and the parsed --json output. */
+async function json(line: string): Promise<readonly [number | null, unknown]> {
+  const { code, stdout, stderr } = await cli(line, '--json');
+  expect(stderr).toBe('');
+  return [code, JSON.parse(stdout)];
+}
+
+async function countPrinters(id: string): Promise<number> {
+  const [, rows] = await json('printers list');
+  return (rows as { id: string }[]).filter((printer) => printer.id === id).length;
+}
+
+beforeAll(async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-cli-'));
+  const [http = 0, link = 0] = await freePorts(2);
+  const node = await runNode({
+    directory,
+    http: { host: '127.0.0.1', port: http },
+    link: { host: '127.0.0.1', port: link },
+    intent: { kind: 'found', shop: 'Northside', name: 'Office' },
+    console: null,
+    build: 'test',
+    log: () => undefined,
+    fatal: (cause) => {
+      throw cause;
+    },
+  });
+  address = `127.0.0.1:${http}`;
+  await until('a leader', async () => (await cli('printers list')).code === 0);
+  return async () => {
+    await node.stop();
+    await rm(directory, { recursive: true, force: true });
+  };
+});
+
+describe('arguments', () => {
+  it.each(['', 'jobs', 'jobs add', 'members', 'client'])('prints help for "%s"', async (line) => {
+    const { code, stdout, stderr } = await cli(line, '--help');
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+    for (const part of [`Usage: printraft ${line}`, '--http', 'Exit codes:']) expect(stdout).toContain(part);
+    expect(stdout.includes('--key')).toBe(line === 'jobs add');
+  });
+
+  it.each([
+    ['', 'Missing command'],
+    ['printers', 'Missing command'],
+    ['prnters', "Unknown command 'prnters'. Did you mean printers?"],
+    ['members bogus', 'Too many arguments'],
+    ['printers add --id P1', "Required option '--company <name>'"],
+    ['printers list --id P1', "Unknown option '--id'"],
+    ['printers list --key k', "does not support '--key'"],
+    ['jobs start', "Missing required argument 'id'"],
+    ['jobs start J1 J2', 'Too many arguments'],
+    ['jobs start J1 --key ü', '--key must be 1 to 64 printable ASCII'],
+    ['jobs list --status a --status b', 'can only be used once'],
+    ['import f.csv --key --dry-run', "'--key <key>' argument missing"],
+    ['status --http 5100', '--http must be HOST:PORT'],
+    ['status --http localhost:0', '--http needs a port'],
+    ['filaments add --id S --type PLA --color red --total 1kg', '--total must be a number of grams'],
+    ['invite --uses 1.5', '--uses must be a whole number'],
+    ['invite --hours -1', '--hours must be greater than 0 and at most 4392'],
+    ['shop-key f --days x', '--days must be greater than 0 and at most 183'],
+    ['members find Office cnc:0', 'Expected an address'],
+  ])('exits with 2 for "%s"', async (line, message) => {
+    const { code, stdout, stderr } = await cli(line);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
+    expect(stderr).toContain(message);
+    expect(await json(line)).toMatchObject([2, { success: false, reason: 'usage' }]);
+  });
+
+  it('rejects an empty argument, client --json and an invalid PRINTRAFT_HTTP', async () => {
+    expect((await cli('jobs start', '')).code).toBe(2);
+    expect((await cli('client --json')).code).toBe(2);
+    expect((await runCli('x', ['status'])).stderr).toContain('PRINTRAFT_HTTP must be');
+  });
+
+  it('accepts an ID that looks like an option after --', async () => {
+    expect(await cli('jobs start -- --json')).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: 'printraft: Job not found\n',
+    });
+  });
+});
+
+describe('records', () => {
+  it('adds, lists and updates records', async () => {
+    expect(await cli('printers add --id P1 --company Prusa --model', 'MK4S 印')).toEqual({
+      code: 0,
+      stdout: 'Added printer P1.\n',
+      stderr: '',
+    });
+    expect((await cli('printers list')).stdout).toBe('PRINTER  COMPANY  MODEL\nP1       Prusa    MK4S 印\n');
+    expect((await cli('filaments add --id S1 --type pla --color Black --total 1000')).code).toBe(0);
+    expect(await json('filaments add --id S2 --type TPU --color Red --total 500 --remaining 12.5')).toEqual([
+      0,
+      { success: true },
+    ]);
+    expect(await json('filaments list')).toEqual([
+      0,
+      [
+        { id: 'S1', type: 'PLA', color: 'Black', total_weight: 1000, remaining_weight: 1000 },
+        { id: 'S2', type: 'TPU', color: 'Red', total_weight: 500, remaining_weight: 12.5 },
+      ],
+    ]);
+    for (const id of ['J1', 'J2', 'J/3 ü']) {
+      const add = await cli('jobs add --printer P1 --filament S1 --file a.gcode --weight 100 --id', id);
+      expect(add).toMatchObject({ code: 0, stdout: `Queued job ${id}.\n` });
+    }
+    expect((await cli('jobs start J1')).stdout).toBe('Job J1 is now Printing.\n');
+    expect((await cli('jobs done J1')).stdout).toBe('Job J1 is now Done.\n');
+    expect((await cli('jobs set-status J2 rUNNING')).stdout).toBe('Job J2 is now Printing.\n');
+    expect((await cli('jobs cancel', 'J/3 ü')).stdout).toBe('Job J/3 ü is now Cancelled.\n');
+    expect(await json('jobs list --status running')).toMatchObject([0, [{ id: 'J2', status: 'Running' }]]);
+    const jobs = await cli('jobs list');
+    expect(jobs.stdout).toMatch(/^JOB +STATUS .*\nJ1 +Done .*\nJ2 +Printing .*\nJ\/3 ü +Cancelled .*\n$/);
+    expect((await cli('filaments list')).stdout).toMatch(/S1 +PLA +Black +900 g +1000 g\n/);
+  });
+
+  it.each([
+    ['printers add --id P1 --company a --model b', 'Invalid or duplicate printer ID'],
+    ['filaments add --id S9 --type PLA --color a --total -5', 'must be more than 0'],
+    ['filaments add --id S9 --type WOOD --color a --total 5', 'type: must be one of PLA'],
+    ['jobs add --id J9 --printer nope --filament S1 --file a --weight 1', 'Printer not found'],
+    [
+      'jobs add --id J9 --printer P1 --filament S2 --file a --weight 13',
+      'Insufficient filament. Available: 12.5g',
+    ],
+    ['jobs add --id J1 --printer P1 --filament S2 --file a --weight 1', 'Job ID already exists'],
+    ['jobs start nope', 'Job not found'],
+    ['jobs list --status open', 'status: must be one of Queued'],
+  ])('exits with 1 and the reason for %s', async (line, reason) => {
+    const { code, stdout, stderr } = await cli(line);
+    expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
+    expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
+    expect(stderr).toContain(reason);
+    const document = { success: false, reason: 'refused', error: expect.stringContaining(reason) as string };
+    expect(await json(line)).toEqual([1, document]);
+  });
+
+  it('says Printing in text and Running in JSON', async () => {
+    expect(await json('jobs list --status printing')).toMatchObject([0, [{ id: 'J2', status: 'Running' }]]);
+    expect((await cli('jobs set-status J1 Printing')).stderr).toContain('transition: Done → Printing');
+    expect(await json('jobs set-status J2 Queued')).toMatchObject([
+      1,
+      { error: 'Invalid status transition: Running → Queued' },
+    ]);
+  });
+
+  it('accepts --http, --json and --key before the command', async () => {
+    const argv = `--http ${address} --key once printers --json add --id Once --company a --model b`.split(
+      ' ',
+    );
+    const first = await runCli('overridden:1', argv);
+    expect(JSON.parse(first.stdout)).toEqual({ success: true });
+    expect(await runCli('', argv)).toEqual(first);
+    expect(await countPrinters('Once')).toBe(1);
+  });
+});
+
+describe('import and export', () => {
+  const write = async (name: string, text: string) => {
+    const path = join(await emptyPlace(), name);
+    await writeFile(path, text);
+    return path;
+  };
+  const csv = async (what: string) => (await cli(`export ${what}`)).stdout;
+
+  it('re-imports a CSV export without changes', async () => {
+    for (const what of ['printers', 'filament', 'spools', 'jobs']) {
+      const text = await csv(what);
+      expect(text).toMatch(/^ID,/);
+      const path = await write('table.csv', text);
+      const { code, stdout, stderr } = await cli('import', path);
+      expect({ code, stderr }, what).toEqual({ code: 0, stderr: '' });
+      expect(stdout).toMatch(/table\.csv: 0 added, 0 updated, \d+ unchanged\.\n$/);
+    }
+    expect(await csv('activity')).toMatch(/^Number,When \(UTC\),Operator.*\r\n1,\d{4}-/);
+    expect(JSON.parse(await csv('everything'))).toMatchObject({ format: 'printraft-export' });
+  });
+
+  it('imports a full export whose history exceeds the upload limit', async () => {
+    const past = JSON.stringify({ note: 'x'.repeat(MAX_UPLOAD_BYTES) });
+    const lost = shopOf([{ type: 'filament.create', id: 'Kept', material: 'ASA', colour: 'Teal' }]);
+    const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
+    const { stdout, ...ended } = await cli('import', await write('printraft.json', text));
+    expect(ended).toEqual({ code: 0, stderr: '' });
+    expect(stdout).toContain('printraft.json: 1 added');
+    expect(await csv('filament')).toContain('Teal');
+  });
+
+  it('writes --out with a byte order mark', async () => {
+    const path = join(await emptyPlace(), 'kept.csv');
+    expect(await cli('export printers --out', path)).toEqual({
+      code: 0,
+      stdout: `Saved ${path}.\n`,
+      stderr: '',
+    });
+    expect(await readFile(path, 'utf8')).toBe(`\uFEFF${await csv('printers')}`);
+    const nowhere = join(path, 'x.csv');
+    expect(await cli('export printers --out', nowhere)).toMatchObject({ code: 2, stdout: '' });
+  });
+
+  it('previews an import, then applies it once per key', async () => {
+    const path = await write('new.csv', 'ID;Material;Colour;Density\nFX;PLA;Olive;1,24\n;PLA;Rust;\n');
+    const dry = await cli('import --dry-run', path);
+    expect(dry).toMatchObject({ code: 0, stderr: '' });
+    expect(dry.stdout).toContain('new.csv contains filament: 2 to add, 0 to update, 0 unchanged.');
+    expect(dry.stdout).toMatch(/\nLINE +ACTION +ID\n2 +add +FX\n3 +add +F-\d+ \(or next free ID\)\n/);
+    expect(await csv('filament')).not.toContain('Olive');
+    const first = await cli('import --key import-once', path);
+    expect(first).toMatchObject({ code: 0, stderr: '' });
+    expect(first.stdout).toMatch(/^Imported .*: 2 added/);
+    expect(await cli('import --key import-once', path)).toEqual(first);
+    expect((await csv('filament')).match(/Rust/g)).toHaveLength(1);
+  });
+
+  it('rejects an invalid file and reports the line and column of each error', async () => {
+    const path = await write(
+      'bad.csv',
+      'ID,Material,Colour,Hex\nF8,PLA,Sky,#GGG\nF9,PLA,Sea,#0000ff\n,,Mud,\n',
+    );
+    for (const [line, words] of [
+      ['import', 'Nothing was brought in'],
+      ['import --dry-run', 'Nothing would be imported'],
+    ] as const) {
+      expect(await cli(line, path)).toEqual({
+        code: 1,
+        stdout: '',
+        stderr: [
+          `${path}:2:12: Hex: must be a colour like #1a2b3c`,
+          `${path}:4:2: Material: is missing`,
+          `printraft: ${words}: the file has 2 errors.`,
+          '',
+        ].join('\n'),
+      });
+    }
+    const result = await cli('import --json', path);
+    expect(result).toMatchObject({ code: 1, stderr: '' });
+    expect(JSON.parse(result.stdout)).toMatchObject({
+      ...{ success: false, reason: 'refused' },
+      errors: [{ line: 2, character: 12 }, { line: 4 }],
+    });
+    expect(await csv('filament')).not.toMatch(/Sky|Sea|Mud/);
+  });
+
+  it('rejects unrecognised and missing files', async () => {
+    const path = await write('x.csv', 'ID,Note\nx,y\n');
+    const guess = await cli('import', path);
+    expect([guess.code, guess.stderr]).toEqual([
+      1,
+      expect.stringMatching(/cannot be told for sure: say which/),
+    ]);
+    expect((await cli('import --kind spools', path)).stderr).toMatch(/x\.csv:2:1: .*missing/);
+    expect((await cli('import --kind reels', path)).code).toBe(2);
+    expect((await cli('import', `${path}x`)).code).toBe(2);
+  });
+
+  it('detects data from the original Python system', async () => {
+    const state = { printers: { PO: { company: 'Prusa', model: 'MK2' } }, filaments: {}, jobs: {} };
+    const path = await write('state_node_5001.json', JSON.stringify(state));
+    const done = await cli('import', path);
+    expect(done).toMatchObject({ code: 0, stderr: '' });
+    expect(done.stdout).toMatch(/1 added.*\n\nPATH +ACTION +ID\nprinters\.PO +added +PO\n$/s);
+    expect(await countPrinters('PO')).toBe(1);
+  });
+});
+
+describe('client', () => {
+  it('runs every menu entry from a pipe', async () => {
+    const answers = [
+      ...['1', 'MP', 'Bambu', 'P1S'],
+      ...['1', 'MP', 'Bambu', 'P1S'],
+      '2',
+      ...['3', 'MS', 'petg', 'Blue', '800'],
+      ...['3', 'MT', 'petg', 'Blue', 'heavy'],
+      '4',
+      ...['5', 'MJ', 'MP', 'MS', 'b.gcode', '25.5'],
+      '6',
+      ...['7', 'MJ', 'running'],
+      ...['7', 'MJ', 'Queued'],
+      'nine',
+      '8',
+    ];
+    const { code, stdout, stderr } = await runCli(address, ['client'], `${answers.join('\n')}\n`);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+    const responses = [...stdout.matchAll(/Response: (.*)/g)].map((match) => match[1]);
+    expect(responses).toEqual([
+      'Operation completed successfully',
+      'Error: Invalid or duplicate printer ID',
+      'Operation completed successfully',
+      'Error: Weight must be a number of grams such as 12.5.',
+      'Operation completed successfully',
+      'Operation completed successfully',
+      'Error: Invalid status transition: Running → Queued',
+    ]);
+    expect(stdout).toContain('Printer ID: MP\nCompany: Bambu\nModel: P1S\n');
+    expect(stdout).toContain('Filament ID: MS\nType: PETG\nColor: Blue\nRemaining Weight: 800g\n');
+    expect(stdout).toContain('Job ID: MJ\nPrinter: MP\nFilament: MS\nStatus: Queued\nPrint Weight: 25.5g\n');
+    expect(stdout).toContain('There is no choice "nine"');
+    expect(stdout).toMatch(/Goodbye!\n$/);
+  });
+
+  it('discards an incomplete form at the end of input', async () => {
+    expect(await runCli(address, ['client'], '1\nHalf\nPrusa\n')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/Goodbye!\n$/) as string,
+    });
+    expect(await countPrinters('Half')).toBe(0);
+  });
+});
+
+describe('without a workstation', () => {
+  const commands = ['status', 'printers list', 'printers add --id X --company a --model b'];
+
+  it.each(commands)('%s exits with 3 if the port is closed', async (line) => {
+    const [port = 0] = await freePorts(1);
+    const { code, stdout, stderr } = await runCli(`127.0.0.1:${port}`, line.split(' '));
+    expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
+    expect(stderr).toContain(`No workstation answers on 127.0.0.1:${port}`);
+  });
+
+  it.each(['<!doctype html>', '{"printers":[]}'])(
+    'exits with 3 if the server responds with %s',
+    async (body) => {
+      const other = `127.0.0.1:${await listen(createServer((_, response) => response.end(body)))}`;
+      const stderr = `printraft: What answers on ${other} is another program, not a PrintRaft workstation.\n`;
+      for (const line of commands)
+        expect(await runCli(other, line.split(' '))).toEqual({ code: 3, stdout: '', stderr });
+    },
+  );
+
+  it('keeps the menu running', async () => {
+    const [port = 0] = await freePorts(1);
+    const { code, stdout } = await runCli(
+      `127.0.0.1:${port}`,
+      ['client'],
+      '2\n1\na\nb\nc\n5\na\nb\nc\nd\n5\n8\n',
+    );
+    expect(code).toBe(0);
+    expect(stdout.match(/Error: No workstation answers on/g)).toHaveLength(5);
+  });
+});
