@@ -98,7 +98,7 @@ module.exports = {
     room('contract', contract, [domain, words]),
     packages('contract', contract, ['node_modules/zod/']),
     room('transfer', transfer, [domain, contract, words]),
-    packages('transfer', transfer, ['node_modules/zod/']),
+    packages('transfer', transfer, ['node_modules/(zod|csv-parse|csv-stringify)/']),
     room('raft', raft, []),
     packages('raft', raft, []),
     room('storage', storage, [raftTypes, contract]),

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   type CsvFault,
   type CsvRow,
-  csvCell,
   detectDelimiter,
   DELIMITERS,
   MAX_ROW,
@@ -86,12 +85,25 @@ describe('reading', () => {
     expect(fault('\uFEFFa\n"b\0"')).toMatchObject({ kind: 'fault', line: 2, column: 3 });
   });
 
+  it('keeps cells and positions wherever a chunk boundary falls in a row', () => {
+    const row = '"ä""\r\n😀",b\r\n';
+    for (let padding = 1; padding <= row.length; padding++) {
+      const [, ...rows] = parseCsv(`${'x'.repeat(3_000 + padding)}\n${row.repeat(200)}ä,"`);
+      expect(rows.pop()).toMatchObject({ line: 402, column: 3, why: { code: 'openQuote' } });
+      expect(rows.map((one) => one.kind === 'row' && [one.cells, one.place(1)])).toEqual(
+        Array.from({ length: 200 }, (_, n) => [['ä"\r\n😀', 'b'], { line: 2 * n + 3, column: 5 }]),
+      );
+    }
+  });
+
   it('gives the rows before a fault', () => {
     expect(cells('a\n1\n2"')).toMatchObject([['a'], ['1'], { kind: 'fault', line: 3 }]);
   });
 });
 
 describe('writing', () => {
+  const csvCell = (text: string) => [...writeCsv([[text]])].join('').slice(0, -2);
+
   it('protects what a spreadsheet would calculate, and no plain number', () => {
     const written = ['=1', '+1', '-x', '@a', '-5', '-0.25', 'a=b', "'=1", "'a"].map(csvCell);
     expect(written).toEqual(["'=1", "'+1", "'-x", "'@a", '-5', '-0.25', 'a=b', "''=1", "'a"]);

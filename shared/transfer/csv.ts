@@ -1,8 +1,11 @@
 /**
- * CSV by RFC 4180, read and written. What is in a cell is text here and nothing else: `sheets/` says what it means.
- * Both ways are generators, row by row, so that a caller with much of it can let other work have a turn.
+ * Reads and writes CSV (RFC 4180). Cells are plain text; `sheets/` interprets them. Both directions are generators, so
+ * callers can yield to the event loop between rows.
  */
 
+// The browser builds, because the renderer imports this module too.
+import { CsvError, parse } from 'csv-parse/browser/esm/sync';
+import { stringify } from 'csv-stringify/browser/esm/sync';
 import { type Said, said } from '../contract/file-flaws.ts';
 
 export const DELIMITERS = [',', ';', '\t'] as const;
@@ -75,68 +78,89 @@ export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow
     yield fault(nul, said('nul'));
     return;
   }
-  let [at, line] = [0, 1];
-  while (at < all.length) {
-    const [first, start, cells] = [line, at, [] as string[]];
-    const starts: number[] = [];
-    for (let more = true; more;) {
-      starts.push(at);
-      const limit = start + MAX_ROW;
-      const cell = all[at] === '"' ? quotedCell(all, at, limit) : plainText(all, at, limit, between);
-      if ('wrong' in cell) {
-        yield fault(cell.at, cell.wrong);
+  let [start, line, size] = [0, 1, CHUNK_LENGTH];
+  while (start < all.length) {
+    const [chunkStart, chunkEnd] = [start, start + size];
+    const { records, error } = parseChunk(all.slice(start, chunkEnd), between);
+    for (const cells of records) {
+      const { starts, end } = locateCells(all, start, cells);
+      if (end - start > MAX_ROW) {
+        const offset = starts.findLast((at) => at <= start + MAX_ROW) ?? start;
+        yield fault(offset, said('longRow', { most: MAX_ROW }));
         return;
       }
-      if (cell.end > limit) {
-        yield fault(at, said('longRow', { most: MAX_ROW }));
-        return;
-      }
-      if (all[at] === '"') line += placeIn(cell.text, cell.text.length).line - 1;
-      cells.push(cell.text);
-      more = all[cell.end] === between;
-      const ends = all[cell.end] === '\r' && all[cell.end + 1] === '\n' ? 2 : 1;
-      if (!more && cell.end < all.length && !isBreak(all[cell.end])) {
-        yield fault(cell.end, said('behindQuote'));
-        return;
-      }
-      at = more ? cell.end + 1 : cell.end + ends;
+      // This row may be cut off, so the next chunk starts with it.
+      if (end === chunkEnd) break;
+      const [rowStart, rowLine] = [start, line];
+      const position = (offset = rowStart): CsvPlace => {
+        const within = placeIn(all.slice(rowStart, offset), offset - rowStart);
+        return { line: rowLine + within.line - 1, column: within.column };
+      };
+      yield { kind: 'row', line, cells, delimiter: between, place: (cell) => position(starts[cell]) };
+      line = position(end).line + 1;
+      start = end + (all.startsWith('\r\n', end) ? 2 : 1);
     }
-    yield {
-      ...{ kind: 'row', line: first, cells, delimiter: between },
-      place: (cell) => {
-        const before = all.slice(start, starts[cell] ?? start);
-        const { line, column } = placeIn(before, before.length);
-        return { line: first + line - 1, column };
-      },
-    };
-    line += 1;
+    if (error !== null && size > MAX_ROW && start === chunkStart) {
+      yield fault(...locateError(all, start, error, between));
+      return;
+    }
+    // If the chunk held no complete row, retry with one that fits the longest row.
+    size = start === chunkStart ? MAX_ROW + 1 : CHUNK_LENGTH;
   }
 }
 
-type Cell = Readonly<{ text: string; end: number }> | Readonly<{ wrong: Required<Said>; at: number }>;
+/** Limits on the characters and rows that are parsed without yielding. */
+const CHUNK_LENGTH = 4_096;
+const CHUNK_ROWS = 256;
+
 const isBreak = (character: string | undefined) => character === '\n' || character === '\r';
 
-/** This and `plainText` break off once they are beyond `limit`. */
-function quotedCell(all: string, start: number, limit: number): Cell {
-  let [text, from] = ['', start + 1];
-  for (;;) {
-    const end = all.indexOf('"', from);
-    if (end < 0) return { wrong: said('openQuote'), at: start };
-    text += all.slice(from, end);
-    if (all[end + 1] !== '"' || end >= limit) return { text, end: end + 1 };
-    text += '"';
-    from = end + 2;
+/** Returns the records before the first syntax error, and that error. */
+function parseChunk(chunk: string, delimiter: Delimiter) {
+  const records: string[][] = [];
+  try {
+    parse(chunk, {
+      delimiter,
+      record_delimiter: ['\r\n', '\n', '\r'],
+      relax_column_count: true,
+      to: CHUNK_ROWS,
+      raw: true,
+      // `raw` wraps each record, which the library's types do not reflect.
+      on_record: (wrapped: unknown) => void records.push((wrapped as { record: string[] }).record),
+    });
+    return { records, error: null };
+  } catch (error) {
+    if (error instanceof CsvError) return { records, error };
+    throw error;
   }
 }
 
-function plainText(all: string, start: number, limit: number, delimiter: Delimiter): Cell {
-  let end = start;
-  for (; end < all.length && end <= limit; end++) {
-    const character = all[end];
-    if (character === delimiter || isBreak(character)) break;
-    if (character === '"') return { wrong: said('strayQuote'), at: end };
+/** Character offsets of each cell of the row at `start`, and of the row's end. csv-parse only counts bytes. */
+function locateCells(text: string, start: number, cells: readonly string[]) {
+  const starts: number[] = [];
+  let offset = start;
+  for (const cell of cells) {
+    starts.push(offset);
+    offset += (text[offset] === '"' ? cell.replaceAll('"', '""').length + 2 : cell.length) + 1;
   }
-  return { text: all.slice(start, end), end };
+  return { starts, end: offset - 1 };
+}
+
+/** The offset and message of a syntax error in the row at `start`. */
+function locateError(
+  text: string,
+  start: number,
+  error: CsvError,
+  delimiter: Delimiter,
+): [number, Required<Said>] {
+  const consumed = String(error['raw']);
+  const end = start + consumed.length;
+  if (error.code === 'INVALID_OPENING_QUOTE') return [end - 1, said('strayQuote')];
+  if (error.code === 'CSV_INVALID_CLOSING_QUOTE') return [end, said('behindQuote')];
+  // A quote is still open. Close it to find where its cell starts.
+  const [cells = []] = parseChunk(`${consumed}"`, delimiter).records;
+  const offset = locateCells(text, start, cells).starts.at(-1) ?? start;
+  return [offset, text.includes('"', end) ? said('longRow', { most: MAX_ROW }) : said('openQuote')];
 }
 
 /** What a spreadsheet takes for a formula, and what looks as if this writer had protected one. */
@@ -148,11 +172,8 @@ const QUOTED = /[,;\t"\r\n]|^\s|\s$/;
 /** A cell as it was meant: without the apostrophe that keeps spreadsheets from calculating it. */
 export const meant = (cell: string) => (PROTECTED.test(cell) ? cell.slice(1) : cell);
 
-/** One cell as it is written: protected where a spreadsheet would take it for a formula, quoted where it has to be. */
-export function csvCell(text: string): string {
-  const cell = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
-  return QUOTED.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
-}
+/** The library's `escape_formulas` is not used: it also escapes negative numbers, and cannot be reversed on import. */
+const escapeFormula = (text: string) => (FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text);
 
 /**
  * Each row as a line of text with its CRLF. `meant` of what `parseCsv` makes of them is what went in.
@@ -162,5 +183,6 @@ export function* writeCsv(
   rows: Iterable<readonly string[]>,
   delimiter: Delimiter = ',',
 ): Generator<string, undefined> {
-  for (const cells of rows) yield `${cells.map(csvCell).join(delimiter)}\r\n`;
+  const options = { delimiter, record_delimiter: '\r\n', quoted_match: QUOTED };
+  for (const cells of rows) yield stringify([cells.map(escapeFormula)], options);
 }
