@@ -80,11 +80,11 @@ describe('a workstation with --lan-http', () => {
     expect(stdout).toMatch(/its SHA-256 fingerprint is:\n\n {2}([0-9A-F]{2}:){31}[0-9A-F]{2}\n/);
     expect(await cli('devices', 'add', 'tablet at the bench')).toMatchObject({
       code: 1,
-      stderr: 'printraft: There is a device called tablet at the bench already: remove it first.\n',
+      stderr: 'printraft: A device named tablet at the bench already exists. Remove it first.\n',
     });
     expect(await cli('devices', 'remove', 'Phone')).toMatchObject({
       code: 1,
-      stderr: 'printraft: There is no device called Phone.\n',
+      stderr: 'printraft: Device Phone not found.\n',
     });
     expect((await cli('devices', 'add')).code).toBe(2);
   });
@@ -103,7 +103,7 @@ describe('a workstation without it', () => {
     await expect(callLan({ port: lan, cert: '' }, 'GET', '/peers')).rejects.toThrow(/ECONNREFUSED/);
     const add = await cli('devices', 'add', 'Phone');
     expect(add.code).toBe(1);
-    expect(add.stderr).toMatch(/start it with --lan-http HOST:PORT/);
+    expect(add.stderr).toMatch(/Start the workstation with --lan-http HOST:PORT/);
     expect(DeviceList.parse(JSON.parse((await cli('devices', 'list', '--json')).stdout))).toMatchObject({
       lan: null,
       devices: [{ name: 'Tablet' }],

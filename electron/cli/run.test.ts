@@ -242,7 +242,7 @@ describe('import and export', () => {
       'ID,Material,Colour,Hex\nF8,PLA,Sky,#GGG\nF9,PLA,Sea,#0000ff\n,,Mud,\n',
     );
     for (const [line, words] of [
-      ['import', 'Nothing was brought in'],
+      ['import', 'Nothing was imported'],
       ['import --dry-run', 'Nothing would be imported'],
     ] as const) {
       expect(await cli(line, path)).toEqual({
@@ -270,7 +270,7 @@ describe('import and export', () => {
     const guess = await cli('import', path);
     expect([guess.code, guess.stderr]).toEqual([
       1,
-      expect.stringMatching(/cannot be told for sure: say which/),
+      expect.stringMatching(/Could not detect the kind of file/),
     ]);
     expect((await cli('import --kind spools', path)).stderr).toMatch(/x\.csv:2:1: .*missing/);
     expect((await cli('import --kind reels', path)).code).toBe(2);

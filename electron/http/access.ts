@@ -14,7 +14,7 @@ import { Refused } from './refused.ts';
 
 /** What the page of a browser that is not let in yet says, too. */
 export const WHAT_TO_DO =
-  'This workstation lets in devices that it knows. At the workstation run printraft devices add NAME, and open the address that it prints, here.';
+  'This device needs an access token. Run printraft devices add NAME on the workstation, then open the link it prints on this device.';
 
 export type Access = Readonly<{
   /** Refuses what shows no token of a device; else the connection is the device's, and is cut when that is removed. */
@@ -69,7 +69,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
     const waitMs = attempts.waitOf(address);
     if (waitMs > 0) {
       const seconds = Math.ceil(waitMs / 1000);
-      return new Refused(429, `Too many wrong tokens came from ${address}: wait ${seconds} s.`, {
+      return new Refused(429, `Too many invalid tokens from ${address}. Try again in ${seconds} s.`, {
         'retry-after': String(seconds),
       });
     }
@@ -78,7 +78,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
     if (attempts.failed(address, digestOf(token).toString('hex'))) {
       log(`Too many wrong device tokens came from ${address}: for a minute none from there is looked at.`);
     }
-    return new Refused(401, `The token is of no device that this workstation knows. ${WHAT_TO_DO}`, {
+    return new Refused(401, `The token is invalid or has been revoked. ${WHAT_TO_DO}`, {
       'www-authenticate': `${CHALLENGE['www-authenticate']}, error="invalid_token"`,
     });
   };
@@ -89,7 +89,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
       if (hasTokenParameter(url)) {
         return new Refused(
           400,
-          'A token does not belong into an address, which logs and histories keep: send it as Authorization: Bearer TOKEN.',
+          'Do not put a token in the URL, where it can be logged. Send it as Authorization: Bearer TOKEN.',
         );
       }
       const { authorization } = headers;
@@ -111,7 +111,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
         // Every browser tells it here; and a cookie comes from a browser.
         return new Refused(
           403,
-          'Origin must be told with a cookie; programs send Authorization: Bearer TOKEN.',
+          'Cookie authentication requires an Origin header. Scripts should send Authorization: Bearer TOKEN.',
         );
       }
       hold(device.id, request.socket);

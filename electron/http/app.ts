@@ -4,16 +4,18 @@ import type { ServerOptions } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import Fastify from 'fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { validatorCompiler } from 'fastify-type-provider-zod';
 import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
 import type { Log } from '../viewer/log.ts';
 import type { Workstation } from '../workstation-interface.ts';
+import { validationError, validationFailure } from './check.ts';
 import { acceptOnlyJson, answerUnreadable, ARRIVAL_MS, refuseExpectations } from './door.ts';
 import { refusedFor } from './failures.ts';
 import { pathOf } from './guard.ts';
 import { securityHeaders } from './headers.ts';
 import { answerInOrder } from './pipelining.ts';
 import { problemBody, Refused, refusalBody, unknownRoute } from './refused.ts';
-import { isProxied } from './rest.ts';
+import { isProxied } from './routes.ts';
 import { leaderOf } from './status.ts';
 import { closeAfterOffers, UpgradingToWebSocket } from './upgrades.ts';
 
@@ -24,11 +26,6 @@ const MAX_PARAMETER = 2048;
 /** Also how many may wait to be accepted: whom the system turns away in a busy moment tries again only after seconds. */
 export const MAX_CONNECTIONS = 1024;
 const CLOSE_TIMEOUT_MS = 2_000;
-
-/** Our schemas are zod's (`check.ts`). Fastify's own compilers are not even loaded then: they would take some 8 MB. */
-const noSchemas = () => () => {
-  throw new Error('No route has a schema of Fastify.');
-};
 
 /** Everything below it is refused as problem details (RFC 9457). */
 const V2 = '/api/v2/';
@@ -42,7 +39,8 @@ export function createApp(
   const fail = (error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     const path = pathOf(request.url);
     const hasLeader = () => leaderOf(workstation.health()) !== null;
-    const refused = refusedFor(error, isProxied(path), hasLeader, log);
+    const invalid = validationFailure(error, request);
+    const refused = invalid ? validationError(invalid) : refusedFor(error, isProxied(path), hasLeader, log);
     reply.code(refused.status).headers({ 'cache-control': 'no-store', ...refused.headers });
     return path.startsWith(V2)
       ? reply.type(PROBLEM_TYPE).send(JSON.stringify(problemBody(refused)))
@@ -53,7 +51,6 @@ export function createApp(
     requestTimeout: ARRIVAL_MS.request,
     forceCloseConnections: 'idle' as const,
     return503OnClosing: false,
-    schemaController: { compilersFactory: { buildValidator: noSchemas, buildSerializer: noSchemas } },
     routerOptions: { maxParamLength: MAX_PARAMETER },
     frameworkErrors: (error: Error, request: FastifyRequest, reply: FastifyReply) => {
       void fail(error, request, reply.headers(securityHeaders(undefined)));
@@ -71,6 +68,9 @@ export function createApp(
       ? Fastify({ ...options, http: server })
       : Fastify({ ...options, https: { ...tls, ...server } });
   app.server.maxConnections = MAX_CONNECTIONS;
+  app.setValidatorCompiler(validatorCompiler);
+  // Response schemas only type and document a route. Enforcing them could turn a committed write into a 500.
+  app.setSerializerCompiler(() => (data) => JSON.stringify(data));
   acceptOnlyJson(app);
   refuseExpectations(app.server);
   closeAfterOffers(app.server);

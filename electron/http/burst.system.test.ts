@@ -24,7 +24,7 @@ it.runIf(process.platform === 'linux')(
     );
     shop.signal(1, 'SIGCONT');
     const answers = sockets.map(async (socket) => {
-      socket.write(`GET /api/v2/printers?consistency=local HTTP/1.1\r\nHost: localhost:${port}\r\n\r\n`);
+      socket.write(`GET /peers HTTP/1.1\r\nHost: localhost:${port}\r\n\r\n`);
       const [first] = (await once(socket, 'data')) as [Buffer];
       return first.toString('latin1').split('\r\n', 1)[0];
     });

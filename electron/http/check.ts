@@ -1,47 +1,97 @@
-/** Input at the door: what the schemas of a route let through, or a refusal that says what and where. */
+/** Turns the zod validator's errors into 400 responses that name each invalid field. */
+import type {
+  FastifyBaseLogger,
+  FastifyInstance,
+  FastifyRequest,
+  RawReplyDefaultExpression,
+  RawRequestDefaultExpression,
+  RawServerDefault,
+} from 'fastify';
+import { hasZodFastifySchemaValidationErrors, type ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { z } from 'zod';
-import { describe, wordIssue } from '../viewer/describe.ts';
+import { wordIssue } from '../viewer/describe.ts';
 import { Refused } from './refused.ts';
-import type { Route } from './route.ts';
-import { IdempotencyKey } from './shapes.ts';
 
-/** Parses `value` or throws a 400 that begins with `where`. */
-export function check<S extends z.ZodType>(schema: S, value: unknown, where: string): z.output<S> {
-  const parsed = schema.safeParse(value);
-  if (!parsed.success) throw new Refused(400, `${where}: ${describe(parsed.error)}`);
-  return parsed.data;
+/** A Fastify instance whose handlers are typed by their zod schemas. */
+export type ZodApp = FastifyInstance<
+  RawServerDefault,
+  RawRequestDefaultExpression,
+  RawReplyDefaultExpression,
+  FastifyBaseLogger,
+  ZodTypeProvider
+>;
+
+type Issue = z.core.$ZodIssue;
+type RequestPart = 'Path' | 'Query' | 'Header' | 'Body';
+type FieldError = Readonly<{ path: string; message: string }>;
+
+/** The first part of a request that failed validation, with its value as sent. */
+export type ValidationFailure = Readonly<{ part: RequestPart; input: unknown; issues: readonly Issue[] }>;
+
+const MAX_ISSUES = 20;
+const MAX_ISSUES_IN_MESSAGE = 5;
+const PARTS = {
+  params: ['Path', 'params'],
+  querystring: ['Query', 'query'],
+  headers: ['Header', 'headers'],
+  body: ['Body', 'body'],
+} as const;
+
+/** Recovers the zod issues from a validation error. Returns null for any other error. */
+export function validationFailure(error: unknown, request: FastifyRequest): ValidationFailure | null {
+  if (!hasZodFastifySchemaValidationErrors(error)) return null;
+  const [part, property] = PARTS[error.validationContext ?? 'body'];
+  const issues = error.validation.slice(0, MAX_ISSUES).map(({ keyword, instancePath, message, params }) => {
+    const pointer = part === 'Header' ? capitalise(instancePath) : instancePath;
+    return { ...params, code: keyword, message, path: pointer.split('/').filter(Boolean) } as Issue;
+  });
+  return { part, input: request[property], issues };
 }
 
-/** The body of a call in the route's shape; throws a 400 in the words of `/api/v1`. */
-export function checkBody(route: Route, body: unknown): unknown {
-  if (route.body === null) return undefined;
-  // Not a schema of records, which would look at each of thousands of fields that nobody knows.
-  if (!isJsonObject(body)) throw new Refused(400, 'The body must be a JSON object');
-  const parsed = route.body.safeParse(body);
-  if (parsed.success) return parsed.data;
+const capitalise = (header: string) => header.replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
 
-  const missing = missingOf(parsed.error, body);
-  const { invalidId } = route;
-  const idIssue = parsed.error.issues.find((issue) => issue.path[0] === 'id');
-  if (invalidId !== undefined && idIssue) {
-    throw new Refused(400, `${invalidId}: id ${missing.includes('id') ? 'is missing' : wordIssue(idIssue)}`);
+/** A 400 whose problem details list `errors`. */
+export function invalidRequest(part: RequestPart, errors: readonly FieldError[]): Refused {
+  const summary = errors
+    .slice(0, MAX_ISSUES_IN_MESSAGE)
+    .map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
+  return new Refused(400, `${part}: ${summary.join('; ')}`, {}, undefined, { errors: [...errors] });
+}
+
+/** The response to a validation failure everywhere except `/api/v1`, whose messages are frozen. */
+export function validationError({ part, input, issues }: ValidationFailure): Refused {
+  const errors = issues
+    .flatMap((issue) => closestBranch(issue, []))
+    .slice(0, MAX_ISSUES)
+    .map((issue) => ({ path: issue.path.map(String).join('.'), message: formatIssue(issue, input) }));
+  return invalidRequest(part, errors);
+}
+
+/** For a union, reports the branch that matched the most, which is the one with the deepest issue. */
+function closestBranch(issue: Issue, parentPath: readonly PropertyKey[]): Issue[] {
+  const own = { ...issue, path: [...parentPath, ...issue.path] };
+  if (issue.code !== 'invalid_union' || issue.errors.length === 0) return [own];
+  const depth = (issues: readonly Issue[]) => Math.max(...issues.map(({ path }) => path.length));
+  const deepest = issue.errors.toSorted((a, b) => depth(b) - depth(a))[0] ?? [];
+  return depth(deepest) < 2 ? [own] : deepest.flatMap((inner) => closestBranch(inner, own.path));
+}
+
+function formatIssue(issue: Issue, input: unknown): string {
+  const isWrongType = issue.code === 'invalid_type' || issue.code === 'invalid_union';
+  if (isWrongType && valueAt(input, issue.path) === undefined) return 'is missing';
+  // zod lists a discriminator's values in a field that its types omit.
+  const { options } = issue as { options?: unknown };
+  if (issue.code === 'invalid_union' && Array.isArray(options))
+    return `must be one of ${options.map(String).join(', ')}`;
+  if (issue.code === 'unrecognized_keys') return `does not accept ${issue.keys.slice(0, 3).join(', ')}`;
+  return wordIssue(issue);
+}
+
+function valueAt(input: unknown, path: readonly PropertyKey[]): unknown {
+  let value = input;
+  for (const key of path) {
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, key)) return undefined;
+    value = (value as Record<PropertyKey, unknown>)[key];
   }
-  if (missing.length > 0) throw new Refused(400, `Missing required fields: ${missing.join(', ')}`);
-  throw new Refused(400, describe(parsed.error));
-}
-
-function isJsonObject(body: unknown): body is object {
-  return typeof body === 'object' && body !== null && !Array.isArray(body);
-}
-
-function missingOf(error: z.ZodError, body: object): string[] {
-  const fields = error.issues
-    .filter((issue) => issue.path.length === 1)
-    .map((issue) => String(issue.path[0]));
-  return [...new Set(fields)].filter((field) => !Object.hasOwn(body, field));
-}
-
-/** The idempotency key that a call carries, if any. */
-export function checkKey(header: string | string[] | undefined): string | undefined {
-  return header === undefined ? undefined : check(IdempotencyKey, header, 'Idempotency-Key');
+  return value;
 }

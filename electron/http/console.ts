@@ -13,7 +13,7 @@ export async function registerConsole(app: FastifyInstance, directory: string | 
     app.get('/', (_request, reply) =>
       reply
         .type('text/plain; charset=utf-8')
-        .send('There is no console here yet: run `npm run build` and start the workstation again.\n'),
+        .send('The web console has not been built. Run `npm run build` and restart the workstation.\n'),
     );
     return;
   }

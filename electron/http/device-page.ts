@@ -2,12 +2,12 @@
  * Where a browser on the LAN gets in: a page that takes the token from the address's `#…`, which browsers send to
  * nobody, or from whoever pastes it, and exchanges it for a cookie that no script can read.
  */
-import type { FastifyInstance, FastifyReply } from 'fastify';
+import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type Language, speechFor } from '../../shared/words/language.ts';
 import { createWords, type Words } from '../../shared/words/words.ts';
 import type { Access } from './access.ts';
-import { check } from './check.ts';
+import type { ZodApp } from './check.ts';
 import { pathOf } from './guard.ts';
 
 export const PAGE_PATH = '/device';
@@ -23,14 +23,14 @@ export function isOpenToAll(method: string, url: string): boolean {
   return method === 'POST' && path === SESSION_PATH;
 }
 
-export function registerDevicePage(app: FastifyInstance, access: Access): void {
+export function registerDevicePage(app: ZodApp, access: Access): void {
   app.get(PAGE_PATH, (_request, reply) => sendPage(reply));
   app.get(SCRIPT_PATH, (_request, reply) =>
     reply.type('text/javascript; charset=utf-8').header('cache-control', 'no-store').send(SCRIPT),
   );
   app.get(SESSION_PATH, (_request, reply) => reply.code(204).header('cache-control', 'no-store').send());
-  app.post(SESSION_PATH, { bodyLimit: 1024 }, (request, reply) => {
-    const { token } = check(Token, request.body, 'The body');
+  app.post(SESSION_PATH, { bodyLimit: 1024, schema: { body: Token } }, (request, reply) => {
+    const { token } = request.body;
     access.exchange(token, request.raw);
     return reply
       .code(204)

@@ -109,7 +109,7 @@ describe('what cannot be is refused with a reason', () => {
     ['a long name', { name: 'x'.repeat(10_000) }, /name: must be at most 80 characters/],
     ['a name that a terminal would obey', { name: '\u001b[2J' }, /control characters/],
     ['more than a name', { name: 'x', token: 'mine' }, /token/],
-    ['no object', [], /The body/],
+    ['no object', [], /Body/],
   ])('%s', async (_what, body, reason) => {
     await expectProblem(ask('POST', '', body), 400, reason);
     expect(devices.list()).toEqual([]);
@@ -117,9 +117,9 @@ describe('what cannot be is refused with a reason', () => {
 
   it('a name that is taken, one that nobody has, a method that is not known', async () => {
     await ask('POST', '', { name: 'Tablet' });
-    await expectProblem(ask('POST', '', { name: 'TABLET' }), 409, /called TABLET already/);
-    await expectProblem(ask('DELETE', '/Phone'), 404, /no device called Phone/);
-    await expectProblem(ask('PUT', '', {}), 405, /allowed: GET, HEAD, POST/);
+    await expectProblem(ask('POST', '', { name: 'TABLET' }), 409, /named TABLET already/);
+    await expectProblem(ask('DELETE', '/Phone'), 404, /Device Phone not found/);
+    await expectProblem(ask('PUT', '', {}), 405, /Allowed methods: GET, HEAD, POST/);
   });
 
   it('a device while the door is shut; it can be removed all the same', async () => {

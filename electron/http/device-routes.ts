@@ -1,5 +1,4 @@
 /** `/api/v2/devices`: who may come over the LAN. For this machine alone; the LAN's own server does not have it. */
-import type { FastifyInstance } from 'fastify';
 import { z } from 'zod';
 import {
   type DeviceAdded,
@@ -8,7 +7,7 @@ import {
   type LanDoor,
   NewDevice,
 } from '../../shared/contract/devices.ts';
-import { check } from './check.ts';
+import type { ZodApp } from './check.ts';
 import { DeviceRefused, type Devices, DevicesError } from './devices.ts';
 import { Refused } from './refused.ts';
 
@@ -22,19 +21,19 @@ export type DeviceDesk = Readonly<{
 const PATH = '/api/v2/devices';
 const OneDevice = z.object({ name: DeviceName });
 
-export function registerDevices(app: FastifyInstance, { devices, lan }: DeviceDesk): void {
+export function registerDevices(app: ZodApp, { devices, lan }: DeviceDesk): void {
   app.get(PATH, (_request, reply): DeviceList => {
     reply.header('cache-control', 'no-store');
     return { lan: lan(), devices: [...orRefuse(devices).list()] };
   });
 
-  app.post(PATH, async (request, reply): Promise<DeviceAdded> => {
-    const { name } = check(NewDevice, request.body, 'The body');
+  app.post(PATH, { schema: { body: NewDevice } }, async (request, reply): Promise<DeviceAdded> => {
+    const { name } = request.body;
     const door = lan();
     if (door === null) {
       throw new Refused(
         409,
-        'This workstation answers no other machine: start it with --lan-http HOST:PORT, then add devices.',
+        'LAN access is off. Start the workstation with --lan-http HOST:PORT, then add devices.',
       );
     }
     const { device, token } = await orRefuse(devices).add(name).catch(refuse);
@@ -43,10 +42,10 @@ export function registerDevices(app: FastifyInstance, { devices, lan }: DeviceDe
     return { device, token, url: `${door.origins[0] ?? ''}/#token=${token}`, lan: door };
   });
 
-  app.delete(`${PATH}/:name`, async (request, reply) => {
-    const { name } = check(OneDevice, request.params, 'Path');
+  app.delete(`${PATH}/:name`, { schema: { params: OneDevice } }, async (request, reply) => {
+    const { name } = request.params;
     if (!(await orRefuse(devices).remove(name).catch(refuse))) {
-      throw new Refused(404, `There is no device called ${name}.`);
+      throw new Refused(404, `Device ${name} not found.`);
     }
     reply.header('cache-control', 'no-store');
     return { removed: name };

@@ -98,10 +98,10 @@ export async function openDevices(
     add: (name) =>
       change(() => {
         if (devices.some((kept) => sameName(kept.name, name))) {
-          throw new DeviceRefused(`There is a device called ${name} already: remove it first.`);
+          throw new DeviceRefused(`A device named ${name} already exists. Remove it first.`);
         }
         if (devices.length >= MAX_DEVICES) {
-          throw new DeviceRefused(`There are ${MAX_DEVICES} devices, which is as many as there may be.`);
+          throw new DeviceRefused(`The limit of ${MAX_DEVICES} devices has been reached.`);
         }
         const token = randomBytes(TOKEN_BYTES).toString('base64url');
         const device: Kept = {

@@ -10,7 +10,7 @@ const FASTIFY_WORDS: Readonly<Record<string, string>> = {
   FST_ERR_CTP_EMPTY_JSON_BODY: 'The body must be a JSON object',
   FST_ERR_CTP_INVALID_JSON_BODY: 'The body must be valid JSON, without __proto__ or constructor.prototype',
   FST_ERR_CTP_INVALID_CONTENT_LENGTH: 'Content-Length must be the length of the body',
-  FST_ERR_MAX_PARAM_LENGTH: 'The path has a part that is too long',
+  FST_ERR_MAX_PARAM_LENGTH: 'A path segment is too long',
   FST_ERR_BAD_URL: 'The path must be a well-formed URL',
 };
 
@@ -38,7 +38,7 @@ export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => bo
     );
   }
   log('A call failed.', error);
-  return new Refused(500, 'The workstation failed to carry this out');
+  return new Refused(500, 'Internal server error');
 }
 
 function ofFastify(error: unknown): { code: string; status: number } {

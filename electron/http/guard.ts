@@ -49,12 +49,12 @@ export function refusalOf(claim: Claim, { scheme, hosts, documents }: Site): str
     return `Host must be one of ${hosts.join(', ')}.`;
   }
   if (origin !== undefined && !hosts.some((own) => origin.toLowerCase() === `${scheme}://${own}`)) {
-    return 'Origin must be that of this workstation: other web pages may not use it.';
+    return 'Origin must match this workstation. Cross-origin requests are not allowed.';
   }
   const site = claim.headers['sec-fetch-site'];
   if (site === undefined || site === 'same-origin' || site === 'none') return null;
   if (isVisit(claim) && documents.has(claim.path)) return null;
-  return 'Sec-Fetch-Site must be same-origin or none: other web pages may not use this workstation.';
+  return 'Sec-Fetch-Site must be same-origin or none. Cross-site requests are not allowed.';
 }
 
 /** Somebody follows a link in a window of its own, not in a frame. */

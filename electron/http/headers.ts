@@ -1,4 +1,13 @@
 /** What every answer tells the browser to forbid. */
+import type { FastifyInstance } from 'fastify';
+
+/** Marks every response in `scope` as not cacheable. */
+export function disableCaching(scope: FastifyInstance): void {
+  scope.addHook('onRequest', (_request, reply, done) => {
+    reply.header('cache-control', 'no-store');
+    done();
+  });
+}
 
 /**
  * Headers for an answer to a request for `host`, which the guard has let through. `'self'` covers

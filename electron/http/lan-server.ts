@@ -22,7 +22,7 @@ import { registerMetrics } from './metrics.ts';
 import { plainAddress } from './networks.ts';
 import { refuseUnknownMethods } from './methods.ts';
 import { Refused } from './refused.ts';
-import { registerRest } from './rest.ts';
+import { registerV1 } from './routes.ts';
 import { httpListenError } from './server.ts';
 import { serveSockets } from './socket.ts';
 import type { Room } from './v2/room.ts';
@@ -93,8 +93,8 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   });
   refuseUnknownMethods(app);
   registerDevicePage(app, access);
-  registerRest(app, workstation, build);
-  const closeEvents = registerV2(app, workstation, build, { log, imports: options.imports });
+  registerV1(app, workstation, build);
+  registerV2(app, workstation, build, { log, imports: options.imports });
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerConsole(app, options.consoleDirectory);
   const closeSockets = serveSockets(app.server, judge, workstation, build, log);
@@ -123,7 +123,6 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   const close = async () => {
     clearInterval(timer);
     closeSockets();
-    closeEvents();
     access.close();
     const closing = closeApp();
     // Nobody is asked to finish: what comes from elsewhere may hold a connection for as long as it likes.

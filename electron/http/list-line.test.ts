@@ -8,8 +8,8 @@ import { call, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { ownTurn } from '../viewer/turns.ts';
 import { Unavailable } from '../workstation-interface.ts';
-import { createListLine, MAX_LISTS } from './list-line.ts';
-import { IN_A_ROW } from './patience.ts';
+import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-line.ts';
+import { Refused } from './refused.ts';
 import { soon } from './v2/testing/soon.ts';
 
 /** More than the buffers of a connection take. */
@@ -22,27 +22,30 @@ const ask = (url: string): ClientRequest =>
 /** A server whose lists, one for each path, are made when the test says so. */
 async function slowLists(unreadMs?: number) {
   const workstation = createSwitchboard(createSolo());
-  const line = createListLine(workstation, unreadMs);
+  const enqueue = createListQueue(workstation, unreadMs);
   const begun = new Map<string, (text: string | Buffer) => void>();
   const server = createServer(({ url = '' }, response) => {
-    line(response)(() => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
+    enqueue(response, () => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
       (text) => response.end(text),
-      (cause: unknown) => response.writeHead(cause instanceof Unavailable ? 503 : 500).end(),
+      (cause: unknown) =>
+        cause instanceof Refused
+          ? response.writeHead(cause.status, cause.headers).end()
+          : response.writeHead(cause instanceof Unavailable ? 503 : 500).end(),
     );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
   const caller = async (name: string) => {
     const request = ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
+    const answered = new Promise<IncomingMessage>((resolve) => request.once('response', resolve));
     const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
     await ownTurn();
-    return { request, giveUp: () => (request.destroy(), once(response, 'close')) };
+    return { request, answered, giveUp: () => (request.destroy(), once(response, 'close')) };
   };
   const first = await caller('first');
-  const inside = [first];
-  for (let n = 1; n < MAX_LISTS; n++) inside.push(await caller(`${n}`));
+  for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
   await soon(() => begun.size).toBe(MAX_LISTS);
-  return { workstation, begun, caller, first, inside, later: () => [...begun.keys()].slice(MAX_LISTS) };
+  return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
 it('only so many lists are made at a time, the others in the order of their calls', async () => {
@@ -63,82 +66,17 @@ it('none is made for who gave up waiting', async () => {
   await soon(later).toEqual(['b']);
 });
 
-describe('once many in a row have given up', () => {
-  const turns = async () => {
-    for (let turn = 0; turn < 2 * MAX_LISTS; turn++) await ownTurn();
-  };
-  const useOwnTime = () => {
-    vi.useFakeTimers({
-      toFake: ['performance', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
-    });
-    onTestFinished(() => void vi.useRealTimers());
-  };
-  /** All places come free for `old`, which has waited as long as those, and so many new callers. */
-  async function freedFor(callers: number) {
-    useOwnTime();
-    const { begun, caller, later } = await slowLists();
-    const impatient = [];
-    for (let n = 0; n < IN_A_ROW; n++) impatient.push(await caller('impatient'));
-    await caller('old');
-    vi.advanceTimersByTime(10_000);
-    for (const { giveUp } of impatient) await giveUp();
-    for (let n = 1; n <= callers; n++) await caller(`new-${n}`);
-    for (const made of [...begun.values()]) made('[]');
-    await turns();
-    return { begun, later };
-  }
-
-  const pass = async (ms: number) => {
-    vi.advanceTimersByTime(ms);
-    await turns();
-  };
-  /** Time passes while long work waits for its turn. */
-  const passBusy = (ms: number) => Promise.all([ownTurn(), pass(ms)]);
-
-  it('who is about to comes last', async () => {
-    const { later } = await freedFor(3);
-    await pass(100);
-    expect(later()).toEqual(['new-1', 'new-2', 'new-3', 'old']);
-  });
-
-  it.each([6, 64])('of %i two are begun at a time, and two more where those take long', async (callers) => {
-    const { later } = await freedFor(callers);
-    await passBusy(400);
-    expect(later()).toEqual(['new-1', 'new-2']);
-    await passBusy(100);
-    expect(later()).toHaveLength(4);
-  });
-
-  it('no place stays empty while there is time to spare, as where lists are slow to send', async () => {
-    const { later } = await freedFor(64);
-    await pass(100);
-    expect(later()).toHaveLength(MAX_LISTS);
-  });
-
-  it('a list that waits for its reader holds up no other, whatever else there is to do', async () => {
-    const { begun, later } = await freedFor(6);
-    begun.get('new-1')?.(LARGE);
-    await turns();
-    await passBusy(100);
-    expect(later()).toHaveLength(3);
-  });
-
-  it('no timer is left once all are served', async () => {
-    const { begun } = await freedFor(1);
-    for (const made of begun.values()) made('[]');
-    await turns();
-    expect(vi.getTimerCount()).toBe(0);
-  });
-
-  it('that counts also where all of them had a place', async () => {
-    useOwnTime();
-    const { begun, caller, inside, later } = await slowLists();
-    for (const { giveUp } of inside) await giveUp();
-    for (const made of begun.values()) made('[]');
-    for (const name of ['a', 'b', 'c']) await caller(name);
-    await turns();
-    expect(later()).toEqual(['a', 'b']);
-  });
+it('returns 503 while the queue is full, and accepts requests again once a client leaves', async () => {
+  const { begun, caller, later } = await slowLists();
+  const queued = [];
+  for (let n = 0; n < MAX_QUEUED; n++) queued.push(await caller('queued'));
+  const { answered } = await caller('rejected');
+  expect(await answered).toMatchObject({ statusCode: 503, headers: { 'retry-after': '1' } });
+  await queued.pop()?.giveUp();
+  await caller('accepted');
+  await Promise.all(queued.map(({ giveUp }) => giveUp()));
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['accepted']);
 });
 
 it('one that is being made keeps its place when its caller gives up', async () => {

@@ -1,6 +1,7 @@
 /** Answers that hold memory until they are sent: none is kept for a caller that has gone, or reads no more. */
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
+import type { FastifyReply } from 'fastify';
 
 /** An answer of which the connection takes nothing more for so long is broken off. */
 export const UNREAD_MS = 60_000;
@@ -28,4 +29,9 @@ export function bodyOf(response: ServerResponse, pieces: AsyncIterable<string>):
   const body = Readable.from(pieces, { objectMode: false });
   whenOver(response, () => body.destroy());
   return body;
+}
+
+/** Sends JSON that is already serialised. */
+export function sendJson(reply: FastifyReply, json: string | Buffer | Readable): FastifyReply {
+  return reply.type('application/json; charset=utf-8').send(json);
 }

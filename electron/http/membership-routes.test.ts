@@ -107,9 +107,9 @@ describe('an action', () => {
 
   it.each([
     ['nothing', undefined, /./],
-    ['no object', [], /^The body/],
-    ['no such action', { action: 'format' }, /^The body: action/],
-    ['no id', { action: 'remove' }, /id: must be text/],
+    ['no object', [], /^Body/],
+    ['no such action', { action: 'format' }, /^Body: action/],
+    ['no id', { action: 'remove' }, /id: is missing/],
     ['a name of 10,000 characters', { action: 'rename', id: 'a', name: 'x'.repeat(10_000) }, /at most 80/],
     ['a name that turns its neighbours round', { action: 'rename', id: 'a', name: 'a\u202eb' }, /control/],
     [
@@ -142,7 +142,7 @@ describe('an action', () => {
     };
     const { status } = await forge(served, 'POST', PATH, headers, '{"action":"leave"}');
     expect(status).toBe(403);
-    await expectProblem(ask('DELETE'), 405, /allowed: GET, HEAD, POST/);
+    await expectProblem(ask('DELETE'), 405, /Allowed methods: GET, HEAD, POST/);
     expect(served.solo.managed).toEqual([]);
   });
 });

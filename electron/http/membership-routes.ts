@@ -2,28 +2,25 @@
  * `/api/v2/membership`: who belongs to the shop, and changing it. For this machine alone, as `/api/v2/devices`: a
  * program elsewhere needs none of it.
  */
-import type { FastifyInstance } from 'fastify';
 import { Action, type Managed } from '../../shared/contract/membership.ts';
 import { type MembershipAnswer, membershipAnswer } from '../../shared/contract/membership-rest.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { check } from './check.ts';
-import { checkOperator } from './v2/check.ts';
+import type { ZodApp } from './check.ts';
+import { OperatorHeaders } from './v2/schemas.ts';
 import { Refused } from './refused.ts';
 
 const PATH = '/api/v2/membership';
 
 /** Puts both calls on `app`: `GET` tells what health tells now, `POST` carries out one action. */
-export function registerMembership(app: FastifyInstance, workstation: Workstation): void {
+export function registerMembership(app: ZodApp, workstation: Workstation): void {
   app.get(PATH, (_request, reply): MembershipAnswer => {
     reply.header('cache-control', 'no-store');
     return membershipAnswer(workstation.health());
   });
 
-  app.post(PATH, async (request, reply): Promise<Managed> => {
-    const managed = await workstation.manage(
-      check(Action, request.body, 'The body'),
-      checkOperator(request.headers['operator']),
-    );
+  const schema = { headers: OperatorHeaders, body: Action };
+  app.post(PATH, { schema }, async (request, reply): Promise<Managed> => {
+    const managed = await workstation.manage(request.body, request.headers.operator);
     if (!managed.ok) throw new Refused(409, managed.sentence, {}, managed.code);
     // An invitation is told once and kept nowhere.
     reply.header('cache-control', 'no-store');

@@ -21,6 +21,10 @@ export function refuseUnknownMethods(app: FastifyInstance): void {
     if (!request.is404 && !isWildcard(request.params)) return done();
     const allow = app.supportedMethods.filter((method) => isRouted(method, request.url)).join(', ');
     if (allow === '') return done();
-    done(new Refused(405, `${request.method} is not known here; allowed: ${allow}`, { allow }));
+    done(
+      new Refused(405, `${request.method} is not allowed for this path. Allowed methods: ${allow}`, {
+        allow,
+      }),
+    );
   });
 }

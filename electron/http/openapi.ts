@@ -1,145 +1,123 @@
-/** Tables of routes as OpenAPI 3.1 documents. */
+/** Serves an OpenAPI 3.1 document generated from the route schemas. */
 import { STATUS_CODES } from 'node:http';
-import type { z } from 'zod';
-import { RefusalAnswer } from '../../shared/contract/v1.ts';
-import { hoisted, type JsonSchema, schemaOf } from './openapi-schemas.ts';
-import type { Shapes } from './route.ts';
-import { IdempotencyKey } from './shapes.ts';
+import swagger from '@fastify/swagger';
+import type { FastifyInstance, FastifySchema, RouteOptions } from 'fastify';
+import { createJsonSchemaTransform, createJsonSchemaTransformObject } from 'fastify-type-provider-zod';
+import { z } from 'zod';
+import { ownTurn } from '../viewer/turns.ts';
+import { sendJson } from './long-answers.ts';
 
-type Row = Shapes<z.ZodType, z.ZodType, z.ZodType>;
-
-/** A call with its answer, to be shown with its route; by its name it is found in all three places. */
+/** A request and its response. Its parameters, body and response all appear in the document under `name`. */
 export type Example = Readonly<{
   name: string;
   summary: string;
   method: string;
-  /** As in the table of routes. */
+  /** The route's URL pattern, such as `/api/v2/jobs/:id`. */
   path: string;
   params: Readonly<Record<string, string>>;
-  /** Of a call without a body. */
   query?: Readonly<Record<string, string>>;
   body?: unknown;
   status: number;
-  answer: unknown;
+  response: unknown;
 }>;
 
-type Header = Readonly<{ name: string; required: boolean; schema: z.ZodType; description?: string }>;
-
-/** What the routes of a document have in common. */
-export type Common = Readonly<{
-  info: Readonly<{ title: string; version: string; description?: string }>;
-  /** Each route stands at its own path behind each of these. */
-  prefixes: readonly string[];
-  /** How a call is refused. */
-  refusal: Readonly<{ schema: z.ZodType; type: string }>;
-  /** Statuses of refusals that any call may get, and what a call with a body may get on top. */
-  always: readonly number[];
-  withBody: readonly number[];
-  /** Headers that a call with a body may have. */
-  headers: readonly Header[];
-  examples: readonly Example[];
+type OpenApiOptions = Readonly<{
+  url: string;
+  version: string;
+  description?: string;
+  examples?: () => readonly Example[];
 }>;
 
-/** `/api/v1` and the welcome server's calls, each at its own path and at `/proxy` + path. */
-export function openApi(routes: readonly Row[], version: string): object {
-  return describeRoutes(routes, {
-    info: { title: 'PrintRaft', version },
-    prefixes: ['', '/proxy'],
-    refusal: { schema: RefusalAnswer, type: 'application/json' },
-    always: [400, 403, 503],
-    withBody: [413, 415, 422, 504],
-    headers: [{ name: 'Idempotency-Key', required: false, schema: IdempotencyKey }],
-    examples: [],
-  });
-}
+// The parts of the generated document that this module edits.
+type WithExamples = { examples?: Record<string, object> };
+type Payload = { description?: string; content: Record<string, WithExamples> };
+type Operation = {
+  parameters?: (WithExamples & { name: string; in: string })[];
+  requestBody?: Payload;
+  responses: Record<string, Payload>;
+};
+type Document = {
+  paths: Record<string, Record<string, Operation>>;
+  components?: { schemas: Record<string, unknown> };
+};
 
-/** Describes routes. Schemas with an id stand once, among the components. */
-export function describeRoutes(routes: readonly Row[], common: Common): object {
-  const paths: Record<string, Record<string, object>> = {};
-  for (const prefix of common.prefixes) {
-    for (const route of routes) {
-      const path = prefix + route.path.replace(/:(\w+)/g, '{$1}');
-      paths[path] = { ...paths[path], [route.method.toLowerCase()]: operation(route, common) };
-    }
-  }
-  const schemas: Record<string, unknown> = {};
-  const told = hoisted(paths, schemas);
-  const components = Object.keys(schemas).length === 0 ? {} : { components: { schemas } };
-  return { openapi: '3.1.0', info: common.info, paths: told, ...components };
-}
-
-function operation(route: Row, { refusal, always, withBody, headers, examples }: Common): object {
-  const own = examples.filter(({ method, path }) => method === route.method && path === route.path);
-  const refusals = new Set([...always, ...(route.body ? withBody : []), ...route.refusals]);
-  const answers = route.also === undefined ? [route.status] : [route.status, route.also];
-  const answered = (status: number) =>
-    examplesOf(
-      own.filter((one) => one.status === status),
-      'answer',
-    );
-  return {
-    summary: route.summary,
-    parameters: [
-      ...parameters('path', schemaOf(route.params), own, ({ params }) => params),
-      ...parameters('query', schemaOf(route.query), own, ({ query = {} }) => query),
-      ...(route.body ? headers.map(headerOf) : []),
-    ],
-    ...(route.body
-      ? { requestBody: { required: true, ...content(route.body, examplesOf(own, 'body')) } }
-      : {}),
-    responses: {
-      ...responses(answers, (status) => ({
-        description: 'Done',
-        ...content(route.answer, answered(status), route.answerType),
-      })),
-      ...responses([...refusals], (status) => ({
-        description: STATUS_CODES[status] ?? '',
-        ...content(refusal.schema, answered(status), refusal.type),
-      })),
+const CONVERSION: Parameters<typeof createJsonSchemaTransform>[0] = {
+  zodToJsonConfig: {
+    // zod closes every response object, so a new field would break clients that validate responses.
+    override: ({ zodSchema, jsonSchema }) => {
+      if (zodSchema instanceof z.ZodObject && zodSchema.def.catchall === undefined)
+        delete jsonSchema.additionalProperties;
     },
-  };
-}
+  },
+};
 
-function responses(statuses: readonly number[], tell: (status: number) => object): Record<string, object> {
-  return Object.fromEntries(statuses.map((status) => [status, tell(status)]));
-}
-
-type Given = Readonly<{ examples?: Record<string, object> }>;
-
-function examplesOf(examples: readonly Example[], part: 'body' | 'answer'): Given {
-  if (examples.length === 0) return {};
-  const named = examples.map((one) => [one.name, { summary: one.summary, value: one[part] }] as const);
-  return { examples: Object.fromEntries(named) };
-}
-
-function content(schema: z.ZodType, examples: Given, type = 'application/json'): object {
-  return { content: { [type]: { schema: schemaOf(schema), ...examples } } };
-}
-
-function headerOf({ name, required, schema, description }: Header): object {
-  return {
-    ...{ name, in: 'header', required, schema: schemaOf(schema) },
-    ...(description === undefined ? {} : { description }),
-  };
-}
-
-function parameters(
-  place: 'path' | 'query',
-  { properties = {}, required = [] }: JsonSchema,
-  examples: readonly Example[],
-  valuesOf: (example: Example) => Readonly<Record<string, string>>,
-): object[] {
-  return Object.entries(properties).map(([name, schema]) => {
-    const given = examples.flatMap((one) => {
-      const value = valuesOf(one)[name];
-      return value === undefined ? [] : [[one.name, { value }] as const];
-    });
-    return {
-      name,
-      in: place,
-      required: required.includes(name),
-      schema,
-      ...(given.length === 0 ? {} : { examples: Object.fromEntries(given) }),
-    };
+/** Documents the routes that are added to `scope` after this call. The document is built on the first request. */
+export async function registerOpenApi(
+  scope: FastifyInstance,
+  { url, examples = () => [], ...info }: OpenApiOptions,
+): Promise<void> {
+  const openapi = { openapi: '3.1.0', info: { title: 'PrintRaft', ...info } };
+  const routes: RouteOptions[] = [];
+  const converted = new Map<FastifySchema, FastifySchema>();
+  scope.addHook('onRoute', (route) => void routes.push(route));
+  await scope.register(swagger, {
+    openapi,
+    convertConstToEnum: false,
+    transform: (route) => ({ url: route.url, schema: converted.get(route.schema) ?? route.schema }),
+    transformObject: createJsonSchemaTransformObject(CONVERSION),
   });
+
+  const build = async () => {
+    // One route per turn: converting them all inside `swagger()` would delay Raft's heartbeats.
+    const convert = createJsonSchemaTransform(CONVERSION);
+    for (const route of routes) {
+      const { schema } = route;
+      if (schema === undefined || converted.has(schema)) continue;
+      converted.set(schema, convert({ schema, url: route.url, route, openapiObject: openapi }).schema);
+      await ownTurn();
+    }
+    const document = scope.swagger() as unknown as Document;
+    await ownTurn();
+    describeResponses(document);
+    removeUnusedSchemas(document);
+    for (const example of examples()) addExample(document, example);
+    return Buffer.from(JSON.stringify(document));
+  };
+  let cached: Promise<Buffer> | undefined;
+  scope.get(url, { schema: { hide: true } }, async (_request, reply) =>
+    sendJson(reply, await (cached ??= build())),
+  );
+}
+
+function describeResponses({ paths }: Document): void {
+  for (const { responses } of Object.values(paths).flatMap((methods) => Object.values(methods)))
+    for (const [status, response] of Object.entries(responses)) response.description = STATUS_CODES[status];
+}
+
+/** The library emits an input and an output variant of every named schema in the process. */
+function removeUnusedSchemas(document: Document): void {
+  const used: Record<string, unknown> = {};
+  const visit = (value: unknown) => {
+    for (const [, name = ''] of JSON.stringify(value).matchAll(/"#\/components\/schemas\/([^"]+)"/g)) {
+      if (name in used) continue;
+      used[name] = document.components?.schemas[name];
+      visit(used[name]);
+    }
+  };
+  visit(document.paths);
+  document.components = Object.keys(used).length > 0 ? { schemas: used } : undefined;
+}
+
+function addExample({ paths }: Document, example: Example): void {
+  const { name, summary, method, path, params, query } = example;
+  const operation = paths[path.replace(/:(\w+)/g, '{$1}')]?.[method.toLowerCase()];
+  const response = operation?.responses[example.status];
+  if (!operation || !response) throw new Error(`Example ${name} matches no documented response.`);
+  const add = (target: WithExamples, value: unknown) => {
+    if (value !== undefined) target.examples = { ...target.examples, [name]: { summary, value } };
+  };
+  for (const parameter of operation.parameters ?? [])
+    add(parameter, (parameter.in === 'path' ? params : query)?.[parameter.name]);
+  for (const media of Object.values(operation.requestBody?.content ?? {})) add(media, example.body);
+  for (const media of Object.values(response.content)) add(media, example.response);
 }

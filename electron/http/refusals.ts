@@ -1,7 +1,11 @@
 /** Words and statuses of `/api/v1` for refusals by a rule, as clients of the original system know them. */
+import type { FastifyRequest } from 'fastify';
+import { isFields } from '../../shared/contract/fields.ts';
 import { sentence } from '../../shared/contract/words.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import type { Kind, Refusal } from '../../shared/domain/answers.ts';
+import { describe, wordIssue } from '../viewer/describe.ts';
+import { type ValidationFailure, validationFailure } from './check.ts';
 import { Refused } from './refused.ts';
 
 /** What the original calls a spool is a filament. */
@@ -56,6 +60,30 @@ export function refusedBy(refusal: Refusal): Refused {
 }
 
 /** The words for an id that is taken or unfit. */
-export function invalidId(kind: Kind): string {
+function invalidId(kind: Kind): string {
   return `Invalid or duplicate ${KINDS[kind].toLowerCase()} ID`;
+}
+
+/**
+ * An error handler that gives validation errors their `/api/v1` wording and passes every error on.
+ * @param created the kind of record the route creates, if the original has a message for its invalid id
+ */
+export function legacyValidationErrors(created?: Kind) {
+  return (error: unknown, request: FastifyRequest): never => {
+    const failure = validationFailure(error, request);
+    throw failure === null ? error : new Refused(400, validationMessage(failure, created));
+  };
+}
+
+function validationMessage({ part, input, issues }: ValidationFailure, created?: Kind): string {
+  const details = describe({ issues });
+  if (part === 'Header') return details;
+  if (part !== 'Body') return `${part}: ${details}`;
+  if (!isFields(input)) return 'The body must be a JSON object';
+  const fields = new Set(issues.map(({ path }) => String(path[0])));
+  const missing = [...fields].filter((field) => !Object.hasOwn(input, field));
+  const idIssue = issues.find(({ path }) => path[0] === 'id');
+  if (created !== undefined && idIssue !== undefined)
+    return `${invalidId(created)}: id ${missing.includes('id') ? 'is missing' : wordIssue(idIssue)}`;
+  return missing.length > 0 ? `Missing required fields: ${missing.join(', ')}` : details;
 }

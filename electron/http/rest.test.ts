@@ -337,7 +337,7 @@ describe('without a majority', () => {
   it('what nobody expected is 500, logged, and keeps its inside to itself', async () => {
     served.solo.failNext(new Error('secret path'));
     const answer = await post('/api/v1/printers', printer());
-    expect(answer).toMatchObject(refusal(500, 'The workstation failed to carry this out'));
+    expect(answer).toMatchObject(refusal(500, 'Internal server error'));
     expect(served.logged.join()).toContain('secret path');
   });
 });

@@ -1,39 +1,54 @@
-/** `/api/v1` and the welcome server's calls: frozen, as clients of the original system know them. */
+/** `/api/v1` and the welcome server's endpoints. Frozen: clients of the original system depend on them. */
+import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { z } from 'zod';
 import * as answers from '../../shared/contract/v1.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Job, JobStatus, State } from '../../shared/domain/model.ts';
+import type { Workstation } from '../workstation-interface.ts';
+import type { ZodApp } from './check.ts';
+import { upToDate } from './consistency.ts';
+import { disableCaching } from './headers.ts';
+import { createListQueue, type ListQueue } from './list-line.ts';
+import { bodyOf, sendJson } from './long-answers.ts';
+import { registerOpenApi } from './openapi.ts';
+import { grams, legacyValidationErrors, refusedBy } from './refusals.ts';
 import { Refused } from './refused.ts';
-import { grams, invalidId, refusedBy } from './refusals.ts';
-import { route } from './route.ts';
-import type { Context, Outcome, Route } from './route.ts';
-import { oldestFirst, type Rows, rows } from './rows.ts';
-import * as shapes from './shapes.ts';
+import { jsonOf, oldestFirst, type Rows, rows } from './rows.ts';
+import * as schemas from './shapes.ts';
 import { leaderOf, peersOf } from './status.ts';
 
-const SUCCESS: Outcome = { json: { success: true } };
+const PROXY = '/proxy';
+const SUCCESS = { success: true } as const;
 
-/** Carries the command out; a refusal by a rule is thrown in the words of `/api/v1`. */
-async function execute({ workstation, key }: Context, input: CommandInput): Promise<Outcome> {
-  const answer = await workstation.execute(input, key === undefined ? {} : { key });
-  if (!answer.ok) throw refusedBy(answer.refusal);
-  return SUCCESS;
+/** Whether a path goes through the welcome server's proxy, which has its own error statuses. */
+export const isProxied = (path: string): boolean => path === PROXY || path.startsWith(`${PROXY}/`);
+
+/** Registers every route at its own path and under `/proxy`. */
+export function registerV1(app: FastifyInstance, workstation: Workstation, build: string): void {
+  void app.register(async (scope) => {
+    await registerOpenApi(scope, { url: '/api/v1/openapi.json', version: build });
+    disableCaching(scope);
+    scope.setErrorHandler(legacyValidationErrors());
+    const enqueue = createListQueue(workstation);
+    const routes = (child: FastifyInstance, _options: unknown, done: () => void) => {
+      registerWrites(child, workstation);
+      registerLists(child, workstation, enqueue);
+      registerStatus(child, workstation);
+      done();
+    };
+    await scope.register(routes).register(routes, { prefix: PROXY });
+  });
 }
 
-/** A list of the local replica, once that holds every acknowledged write, or at once where that is asked for. */
-async function list(
-  { workstation, inLine }: Context,
-  query: z.output<typeof shapes.ReadQuery>,
-  of: (shop: State) => Rows,
-): Promise<Outcome> {
-  if (query.consistency !== 'local') await workstation.barrier();
-  return { list: await inLine(() => of(workstation.shop)) };
-}
+/** Error responses for `statuses`, and for those that any route can return. */
+const errors = (...statuses: number[]): object =>
+  Object.fromEntries([400, 403, 503, ...statuses].map((status) => [status, answers.RefusalAnswer]));
+const writeErrors = (...statuses: number[]) => errors(413, 415, 422, 504, ...statuses);
 
 const seconds = (milliseconds: number) => milliseconds / 1000;
 
-/** Clients of the original know no job without a printer and a spool: those of its newest print, or no id at all. */
-function tellJob(job: Job, { prints, archive }: State): object {
+/** Legacy clients expect a printer and a spool on every job, so fall back to the latest print, then to ''. */
+function jobRow(job: Job, { prints, archive }: State): answers.JobRow {
   const print = job.print === null ? undefined : (prints.get(job.print) ?? archive.prints.get(job.print));
   return {
     id: job.id,
@@ -52,109 +67,67 @@ const STATUS_COMMANDS = {
   Cancelled: 'job.cancel',
 } as const satisfies Record<Exclude<JobStatus, 'Queued' | 'Running'>, CommandInput['type']>;
 
-async function setStatus(context: Context, id: string, status: JobStatus): Promise<Outcome> {
-  // Clients of the original know neither plates nor slots: what they start, they have looked at.
-  if (status === 'Running') return execute(context, { type: 'job.start', id, anyway: true });
-  if (status !== 'Queued') return execute(context, { type: STATUS_COMMANDS[status], id });
-  // Nothing becomes Queued again, so no command asks for it; the refusal names the job's status.
-  await context.workstation.barrier();
-  const job = context.workstation.shop.jobs.get(id);
-  if (!job) throw refusedBy({ code: 'notFound', params: { kind: 'job', id } });
-  throw refusedBy({ code: 'invalidTransition', params: { job: id, from: job.status, to: status } });
-}
+function registerWrites(app: ZodApp, workstation: Workstation): void {
+  const execute = async (
+    { 'idempotency-key': key }: z.output<typeof schemas.WriteHeaders>,
+    command: CommandInput,
+  ) => {
+    const answer = await workstation.execute(command, key === undefined ? {} : { key });
+    if (!answer.ok) throw refusedBy(answer.refusal);
+    return SUCCESS;
+  };
 
-const base = {
-  params: shapes.Nothing,
-  query: shapes.Nothing,
-  body: null,
-  status: 200,
-  refusals: [],
-} as const;
-const listing = { ...base, method: 'GET', query: shapes.ReadQuery } as const;
-const creating = { ...base, method: 'POST', status: 201, answer: answers.Success } as const;
-
-export const ROUTES: readonly Route[] = [
-  route(
-    {
-      ...creating,
-      path: '/api/v1/printers',
+  app.post('/api/v1/printers', {
+    schema: {
       summary: 'Add a printer.',
-      body: shapes.PrinterBody,
-      invalidId: invalidId('printer'),
+      headers: schemas.WriteHeaders,
+      body: schemas.PrinterBody,
+      response: { 201: answers.Success, ...writeErrors() },
     },
-    (context, { body }) =>
-      execute(context, {
+    errorHandler: legacyValidationErrors('printer'),
+    handler: ({ headers, body }, reply) => {
+      reply.code(201);
+      return execute(headers, {
         type: 'printer.create',
         id: body.id,
         maker: body.company,
         model: body.model,
         note: '',
-      }),
-  ),
-  route(
-    { ...listing, path: '/api/v1/printers', summary: 'List the printers.', answer: answers.PrinterList },
-    (context, { query }) =>
-      list(context, query, (shop) =>
-        rows(oldestFirst(shop.printers), ({ id, maker, model, retired }) =>
-          retired ? null : { id, company: maker, model, status: 'Available' },
-        ),
-      ),
-  ),
-  route(
-    {
-      ...creating,
-      path: '/api/v1/filaments',
-      summary: 'Add a spool of filament; its product is found or made.',
-      body: shapes.FilamentBody,
-      invalidId: invalidId('spool'),
+      });
     },
-    (context, { body }) =>
-      execute(context, {
+  });
+
+  app.post('/api/v1/filaments', {
+    schema: {
+      summary: 'Add a spool, and its filament product if that is new.',
+      headers: schemas.WriteHeaders,
+      body: schemas.FilamentBody,
+      response: { 201: answers.Success, ...writeErrors() },
+    },
+    errorHandler: legacyValidationErrors('spool'),
+    handler: ({ headers, body }, reply) => {
+      reply.code(201);
+      return execute(headers, {
         type: 'spool.create',
         id: body.id,
         filament: { product: { maker: '', material: body.type, colour: body.color, hex: null } },
         totalMg: body.total_weight_in_grams,
         remainingMg: body.remaining_weight_in_grams,
         note: '',
-      }),
-  ),
-  route(
-    {
-      ...listing,
-      path: '/api/v1/filaments',
-      summary: 'List the spools of filament.',
-      answer: answers.FilamentList,
+      });
     },
-    (context, { query }) =>
-      list(context, query, (shop) => {
-        // Spool and product of the same moment: a product's colour may be edited while a list is sent.
-        const spools = oldestFirst(shop.spools).map((spool) => ({
-          spool,
-          product: shop.filaments.get(spool.filament),
-        }));
-        return rows(spools, ({ spool, product }) =>
-          spool.retired || !product
-            ? null
-            : {
-                id: spool.id,
-                type: product.material,
-                color: product.colour,
-                total_weight: grams(spool.totalMg),
-                remaining_weight: grams(spool.remainingMg),
-              },
-        );
-      }),
-  ),
-  route(
-    {
-      ...creating,
-      path: '/api/v1/jobs',
-      summary: 'Add a job; it waits as Queued.',
-      body: shapes.JobBody,
-      refusals: [404, 409],
+  });
+
+  app.post('/api/v1/jobs', {
+    schema: {
+      summary: 'Add a job to the queue.',
+      headers: schemas.WriteHeaders,
+      body: schemas.JobBody,
+      response: { 201: answers.Success, ...writeErrors(404, 409) },
     },
-    (context, { body }) =>
-      execute(context, {
+    handler: ({ headers, body }, reply) => {
+      reply.code(201);
+      return execute(headers, {
         type: 'job.create',
         id: body.id,
         printer: body.printer_id,
@@ -162,66 +135,122 @@ export const ROUTES: readonly Route[] = [
         file: body.filepath,
         weightMg: body.print_weight_in_grams,
         note: '',
-      }),
-  ),
-  route(
-    {
-      ...listing,
-      path: '/api/v1/jobs',
-      summary: 'List the jobs, or those of one status.',
-      query: shapes.JobsQuery,
-      answer: answers.JobList,
+      });
     },
-    (context, { query }) =>
-      list(context, query, (shop) =>
-        rows(oldestFirst(shop.jobs), (job) =>
-          query.status === undefined || job.status === query.status ? tellJob(job, shop) : null,
+  });
+
+  app.patch('/api/v1/jobs/:id/status', {
+    schema: {
+      summary: 'Start, finish or cancel a job.',
+      params: schemas.JobParams,
+      headers: schemas.WriteHeaders,
+      body: schemas.StatusBody,
+      response: { 200: answers.Success, ...writeErrors(404) },
+    },
+    handler: async ({ headers, params: { id }, body: { status } }) => {
+      // Legacy clients know nothing of plates and slots, so those checks are skipped.
+      if (status === 'Running') return execute(headers, { type: 'job.start', id, anyway: true });
+      if (status !== 'Queued') return execute(headers, { type: STATUS_COMMANDS[status], id });
+      // No transition leads to Queued, but the error has to name the current status.
+      await workstation.barrier();
+      const job = workstation.shop.jobs.get(id);
+      if (!job) throw refusedBy({ code: 'notFound', params: { kind: 'job', id } });
+      throw refusedBy({ code: 'invalidTransition', params: { job: id, from: job.status, to: status } });
+    },
+  });
+}
+
+function registerLists(app: ZodApp, workstation: Workstation, enqueue: ListQueue): void {
+  const sendList = async (
+    reply: FastifyReply,
+    query: z.output<typeof schemas.ReadQuery>,
+    select: (shop: State) => Rows,
+  ) => {
+    await upToDate(workstation, query.consistency);
+    const json = jsonOf(await enqueue(reply.raw, () => select(workstation.shop)));
+    return sendJson(reply, typeof json === 'string' ? json : bodyOf(reply.raw, json));
+  };
+
+  app.get('/api/v1/printers', {
+    schema: {
+      summary: 'List printers.',
+      querystring: schemas.ReadQuery,
+      response: { 200: answers.PrinterList, ...errors() },
+    },
+    handler: ({ query }, reply) =>
+      sendList(reply, query, (shop) =>
+        rows(oldestFirst(shop.printers), ({ id, maker, model, retired }) =>
+          retired ? null : { id, company: maker, model, status: 'Available' },
         ),
       ),
-  ),
-  route(
-    {
-      ...base,
-      method: 'PATCH',
-      path: '/api/v1/jobs/:id/status',
-      summary: 'Start, finish or cancel a job.',
-      params: shapes.JobParams,
-      body: shapes.StatusBody,
-      answer: answers.Success,
-      refusals: [404],
+  });
+
+  app.get('/api/v1/filaments', {
+    schema: {
+      summary: 'List spools.',
+      querystring: schemas.ReadQuery,
+      response: { 200: answers.FilamentList, ...errors() },
     },
-    (context, { params, body }) => setStatus(context, params.id, body.status),
-  ),
-  route(
-    {
-      ...base,
-      method: 'GET',
-      path: '/NodeStatus',
-      summary: 'The leader and all workstations.',
-      answer: answers.NodeStatusAnswer,
+    handler: ({ query }, reply) => sendList(reply, query, spoolRows),
+  });
+
+  app.get('/api/v1/jobs', {
+    schema: {
+      summary: 'List jobs, optionally filtered by status.',
+      querystring: schemas.JobsQuery,
+      response: { 200: answers.JobList, ...errors() },
     },
-    ({ workstation }) => {
+    handler: ({ query }, reply) =>
+      sendList(reply, query, (shop) =>
+        rows(oldestFirst(shop.jobs), (job) =>
+          query.status === undefined || job.status === query.status ? jobRow(job, shop) : null,
+        ),
+      ),
+  });
+}
+
+function spoolRows(shop: State): Rows {
+  // Look the products up now, because they can be edited while the list is being sent.
+  const spools = oldestFirst(shop.spools).map((spool) => ({
+    spool,
+    product: shop.filaments.get(spool.filament),
+  }));
+  return rows(spools, ({ spool, product }) =>
+    spool.retired || !product
+      ? null
+      : {
+          id: spool.id,
+          type: product.material,
+          color: product.colour,
+          total_weight: grams(spool.totalMg),
+          remaining_weight: grams(spool.remainingMg),
+        },
+  );
+}
+
+function registerStatus(app: ZodApp, workstation: Workstation): void {
+  app.get('/NodeStatus', {
+    schema: {
+      summary: 'Get the leader and all workstations.',
+      response: { 200: answers.NodeStatusAnswer, ...errors() },
+    },
+    handler: () => {
       const health = workstation.health();
-      return Promise.resolve({ json: { success: true, leader: leaderOf(health), peers: peersOf(health) } });
+      return { ...SUCCESS, leader: leaderOf(health), peers: peersOf(health) };
     },
-  ),
-  route(
-    { ...base, method: 'GET', path: '/peers', summary: 'All workstations.', answer: answers.PeersAnswer },
-    ({ workstation }) => Promise.resolve({ json: { success: true, peers: peersOf(workstation.health()) } }),
-  ),
-  route(
-    {
-      ...base,
-      method: 'GET',
-      path: '/leader',
-      summary: 'The leader.',
-      answer: answers.LeaderAnswer,
-      refusals: [404],
-    },
-    ({ workstation }) => {
+  });
+
+  app.get('/peers', {
+    schema: { summary: 'List workstations.', response: { 200: answers.PeersAnswer, ...errors() } },
+    handler: () => ({ ...SUCCESS, peers: peersOf(workstation.health()) }),
+  });
+
+  app.get('/leader', {
+    schema: { summary: 'Get the leader.', response: { 200: answers.LeaderAnswer, ...errors(404) } },
+    handler: () => {
       const leader = leaderOf(workstation.health());
-      if (!leader) return Promise.reject(new Refused(404, 'No leader found'));
-      return Promise.resolve({ json: { success: true, leader } });
+      if (!leader) throw new Refused(404, 'No leader found');
+      return { ...SUCCESS, leader };
     },
-  ),
-];
+  });
+}

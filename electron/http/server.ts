@@ -2,7 +2,6 @@
 import type { IncomingMessage } from 'node:http';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
-import { leaveTurnFree } from '../viewer/turns.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import type { Log } from '../viewer/log.ts';
 import { closerOf, createApp, MAX_CONNECTIONS, portOf } from './app.ts';
@@ -13,7 +12,7 @@ import { securityHeaders } from './headers.ts';
 import { registerMembership } from './membership-routes.ts';
 import { refuseUnknownMethods } from './methods.ts';
 import { Refused } from './refused.ts';
-import { registerRest } from './rest.ts';
+import { registerV1 } from './routes.ts';
 import { registerMetrics } from './metrics.ts';
 import { serveSockets } from './socket.ts';
 import type { Room } from './v2/room.ts';
@@ -67,8 +66,6 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
   const { workstation, build, log } = options;
   const host = assertHttpHost(options.host);
   const app = createApp(workstation, log);
-  // Node accepts one connection a turn: with a slice of a list in each, callers would pile up unseen in the system's backlog.
-  app.server.on('connection', leaveTurnFree);
   const port = () => portOf(app) ?? options.port;
   const judge = (request: IncomingMessage): Refused | null => {
     const refusal = refusalOf(claimOf(request), loopbackSite(port()));
@@ -81,8 +78,8 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
     done(refusal ?? undefined);
   });
   refuseUnknownMethods(app);
-  registerRest(app, workstation, build);
-  const closeEvents = registerV2(app, workstation, build, { log, imports: options.imports });
+  registerV1(app, workstation, build);
+  registerV2(app, workstation, build, { log, imports: options.imports });
   registerMembership(app, workstation);
   if (options.devices !== undefined) registerDevices(app, options.devices);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
@@ -91,7 +88,6 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
   const closeApp = closerOf(app);
   const close = () => {
     closeSockets();
-    closeEvents();
     return closeApp();
   };
   try {

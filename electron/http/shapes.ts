@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { MAX_MG } from '../../shared/domain/commands.ts';
 import { JOB_STATUSES, MATERIALS } from '../../shared/domain/model.ts';
 import { Id, requiredLine } from '../../shared/domain/text.ts';
+import { Consistency } from './consistency.ts';
 
 const MAX_GRAMS = MAX_MG / 1000;
 
@@ -19,13 +20,13 @@ const Status = z
   .string()
   .transform((text) => JOB_STATUSES.find((status) => status.toLowerCase() === text.trim().toLowerCase()))
   .refine((status) => status !== undefined, `must be one of ${JOB_STATUSES.join(', ')}`)
-  .meta({ description: `One of ${JOB_STATUSES.join(', ')}, in any letter case.` });
+  .meta({ description: `One of ${JOB_STATUSES.join(', ')} (case-insensitive).` });
 
 const Type = z
   .string()
   .transform((text) => text.trim().toUpperCase())
   .pipe(z.enum(MATERIALS))
-  .meta({ description: `One of ${MATERIALS.join(', ')}, in any letter case.` });
+  .meta({ description: `One of ${MATERIALS.join(', ')} (case-insensitive).` });
 
 export const PrinterBody = z.object({ id: Id, company: requiredLine(80), model: requiredLine(80) });
 
@@ -48,13 +49,14 @@ export const JobBody = z.object({
 
 export const StatusBody = z.object({ status: Status });
 
-/** `local` answers from this workstation at once; otherwise the answer holds every acknowledged write. */
-export const ReadQuery = z.object({ consistency: z.enum(['linearizable', 'local']).optional() });
+export const ReadQuery = z.object({ consistency: Consistency });
 export const JobsQuery = ReadQuery.extend({ status: Status.optional() });
 export const JobParams = z.object({ id: Id });
-export const Nothing = z.object({});
 
-/** The header `Idempotency-Key`: the same key again gets the first answer. */
-export const IdempotencyKey = z
-  .string()
-  .regex(/^[\x20-\x7e]{1,64}$/, 'must be 1 to 64 printable ASCII characters');
+export const WriteHeaders = z.object({
+  'idempotency-key': z
+    .string()
+    .regex(/^[\x20-\x7e]{1,64}$/, 'must be 1 to 64 printable ASCII characters')
+    .optional()
+    .meta({ description: 'A retry with the same key is applied only once and gets the first response.' }),
+});

@@ -5,7 +5,6 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import type { Workstation } from '../workstation-interface.ts';
 import { pathOf } from './guard.ts';
-import { inOneWrite } from './one-write.ts';
 import { readInTurns } from './read-in-turns.ts';
 import type { Log } from '../viewer/log.ts';
 import { rawRefusal, type Refused, unknownRoute } from './refused.ts';
@@ -44,7 +43,7 @@ export function serveSockets(
   const open = (socket: WebSocket, stream: Duplex) => {
     answered.set(socket, true);
     for (const sign of ['pong', 'message']) socket.on(sign, () => answered.set(socket, true));
-    serve(socket, stream, workstation, build, log);
+    serve(socket, workstation, build, log);
     readInTurns(stream);
   };
 
@@ -81,8 +80,8 @@ export function serveSockets(
   };
 }
 
-function serve(socket: WebSocket, stream: Duplex, workstation: Workstation, build: string, log: Log): void {
-  const port = portOf(socket, stream);
+function serve(socket: WebSocket, workstation: Workstation, build: string, log: Log): void {
+  const port = portOf(socket);
   const viewer = createTextViewer(workstation, build, port, log);
   socket.on('message', (data: Buffer, isBinary: boolean) => {
     if (port.unsent() + port.unsentFrames() * FRAME_BYTES > MAX_BUFFERED_BYTES) {
@@ -101,8 +100,7 @@ function serve(socket: WebSocket, stream: Duplex, workstation: Workstation, buil
   socket.on('error', () => viewer.close());
 }
 
-/** @param stream what the socket's frames leave on */
-function portOf(socket: WebSocket, stream: Duplex): TextPort & Readonly<{ unsentFrames: () => number }> {
+function portOf(socket: WebSocket): TextPort & Readonly<{ unsentFrames: () => number }> {
   let frames = 0;
   let waiters: (() => void)[] = [];
   const wake = () => {
@@ -113,7 +111,6 @@ function portOf(socket: WebSocket, stream: Duplex): TextPort & Readonly<{ unsent
   return {
     send(text) {
       if (socket.readyState !== socket.OPEN) return;
-      inOneWrite(stream);
       frames += 1;
       socket.send(text, () => {
         frames -= 1;

@@ -98,7 +98,7 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
         const stream = rations.of(socket, name);
         for (const listener of serve) listener.call(server, stream);
       } else {
-        const words = 'This port speaks HTTPS only: its address begins with https://.';
+        const words = 'This port accepts HTTPS only. Use an https:// URL.';
         socket.end(rawRefusal(400, words), () => socket.destroy());
       }
     });

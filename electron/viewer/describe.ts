@@ -21,7 +21,7 @@ export function wordIssue(issue: z.core.$ZodIssue): string {
 }
 
 /** Says what is wrong and where, in one line: `path.to.field: what`, joined by `; `. */
-export function describe(error: z.ZodError): string {
+export function describe(error: Readonly<{ issues: readonly z.core.$ZodIssue[] }>): string {
   const told = error.issues.slice(0, MAX_ISSUES).map((issue) => {
     const path = issue.path.map(String).join('.');
     return path ? `${path}: ${wordIssue(issue)}` : wordIssue(issue);

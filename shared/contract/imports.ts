@@ -18,20 +18,20 @@ const Note = z.object({ ...place, message: z.string() });
 const count = z.int().nonnegative();
 
 export const ImportAnswer = z.object({
-  kind: z.enum(FILE_KINDS).meta({ description: 'What the file was taken for.' }),
+  kind: z.enum(FILE_KINDS).meta({ description: 'The kind of file, as given or detected.' }),
   applied: z.boolean(),
   counts: z.object({ creates: count, changes: count, same: count, errors: count, warnings: count }),
-  creates: z.array(Row).max(TOLD).meta({ description: 'The first of them.' }),
+  creates: z.array(Row).max(TOLD).meta({ description: 'The records created. Long lists are truncated.' }),
   changes: z.array(Row).max(TOLD),
   errors: z.array(Note).max(TOLD),
   warnings: z.array(Note).max(TOLD),
-  ignored: z.array(z.string()).meta({ description: 'Headers that no column answers to.' }),
+  ignored: z.array(z.string()).meta({ description: 'Column headers that were not recognised.' }),
   left: count.optional().meta({
-    description: 'Of an export of everything: records that come with the same file again, under a new key.',
+    description: 'Full exports only: records still to import. Send the file again with a new key.',
   }),
   leftOut: count
     .optional()
-    .meta({ description: 'Of the same: records that the rules refuse; each is among the warnings.' }),
+    .meta({ description: 'Full exports only: rejected records. See `warnings` for the reasons.' }),
 });
 export type ImportAnswer = z.output<typeof ImportAnswer>;
 export type ImportRow = z.output<typeof Row>;

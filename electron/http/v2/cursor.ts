@@ -3,7 +3,7 @@
  * how many there were before: records come, go and move between two pages.
  */
 import { z } from 'zod';
-import { misshapen } from './check.ts';
+import { invalidRequest } from '../check.ts';
 
 const whole = z.int().min(0);
 
@@ -46,7 +46,9 @@ export function decode(list: string, word: string): Cursor {
 
 /** The refusal of a word that was not made here. */
 export function badCursor() {
-  return misshapen('Query', [{ path: 'cursor', message: 'must be the next of a page of this list' }]);
+  return invalidRequest('Query', [
+    { path: 'cursor', message: 'must be the `next` value from a page of this list' },
+  ]);
 }
 
 function parsed(word: string): unknown {

@@ -1,38 +1,38 @@
 /** `GET /api/v2/events`: everything that changes, as server-sent events (WHATWG HTML § 9.2). */
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Log } from '../../viewer/log.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { Refused } from '../refused.ts';
-import { check } from './check.ts';
+import type { ZodApp } from '../check.ts';
+import { Consistency, upToDate } from '../consistency.ts';
 import { streamEvents } from './event-stream.ts';
 import { History, type HistoryLimits } from './history.ts';
-import { Consistency } from './list.ts';
-import { upToDate } from './route.ts';
+import { mediaResponse, problems } from './schemas.ts';
 
-export const EVENTS_PATH = '/api/v2/events';
 export const MAX_STREAMS = 32;
 
 const HEAD = { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store' };
 const INDEX = /^\d{1,15}$/;
-export const EventsQuery = z.strictObject({
+const EventsQuery = z.strictObject({
   after: z.string().regex(INDEX, 'must be an index').optional().meta({
-    description: 'Goes on after this index. On a reconnection Last-Event-ID counts instead.',
+    description: 'Resume after this index. The Last-Event-ID header takes precedence.',
   }),
   shop: z.string().max(200, 'must be at most 200 characters').optional().meta({
-    description: 'Which shop the index is of, as a reset told it. In another one the stream begins anew.',
+    description:
+      'The shop ID from the last `reset` event. If it no longer matches, the stream starts with a reset.',
   }),
   consistency: Consistency,
 });
 
 export type EventsOptions = Readonly<{ log: Log; limits?: HistoryLimits; heartbeatMs?: number }>;
 
-/** Puts the call on `app`. Returns how to end all streams, which must be before the server closes. */
+/** Registers the route. Open streams end when the server closes. */
 export function registerEvents(
-  app: FastifyInstance,
+  app: ZodApp,
   workstation: Workstation,
   { log, limits, heartbeatMs }: EventsOptions,
-): () => void {
+): void {
   const history = new History(workstation, limits);
   const streams = new Set<() => void>();
   let waiting = 0;
@@ -42,11 +42,16 @@ export function registerEvents(
   const requireRoom = () => {
     if (isClosed) throw new Refused(503, 'This workstation is stopping.', { 'retry-after': '1' });
     if (streams.size + waiting >= MAX_STREAMS)
-      throw new Refused(503, `More than ${MAX_STREAMS} streams of events are open.`, { 'retry-after': '10' });
+      throw new Refused(503, `The limit of ${MAX_STREAMS} event streams has been reached.`, {
+        'retry-after': '10',
+      });
   };
 
-  const open = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
-    const query = check(EventsQuery, request.query, 'Query');
+  const open = async (
+    request: FastifyRequest<{ Querystring: z.output<typeof EventsQuery> }>,
+    reply: FastifyReply,
+  ): Promise<void> => {
+    const { query } = request;
     requireRoom();
     waiting += 1;
     try {
@@ -71,12 +76,26 @@ export function registerEvents(
     raw.once('close', () => streams.delete(stop));
   };
 
-  app.route({ method: 'GET', url: EVENTS_PATH, exposeHeadRoute: false, handler: open });
-  return () => {
+  app.get('/api/v2/events', {
+    schema: {
+      summary: 'Stream changes as server-sent events.',
+      description: [
+        'A `change` event carries `{from, to, changes, filings}` with complete records. Its ID is the new index.',
+        'A `reset` event carries `{index, shop}` and means that earlier changes are not available: reload your lists and',
+        'continue from that index. A stream opened without an index starts with a reset.',
+      ].join(' '),
+      querystring: EventsQuery,
+      response: { 200: mediaResponse('text/event-stream'), ...problems() },
+    },
+    exposeHeadRoute: false,
+    handler: open,
+  });
+  app.addHook('preClose', (done) => {
     isClosed = true;
     for (const stop of [...streams]) stop();
     history.close();
-  };
+    done();
+  });
 }
 
 /** A Last-Event-ID that is none of ours is somebody who has to begin anew. */

@@ -6,7 +6,7 @@ import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Example } from '../openapi.ts';
 import { problemBody } from '../refused.ts';
 import { refusedBy } from './refuse.ts';
-import { STOCK, StockQuery, tellStock } from './stock.ts';
+import { StockQuery, tellStock } from './stock.ts';
 import { type Look, type Step, STORY, type Whole } from './story.ts';
 import { answerOf, commandOf, placeOf } from './writes.ts';
 
@@ -31,16 +31,16 @@ export function examples(): readonly Example[] {
     const asked = { ...shown, method, path, params, body };
     if (!answer.ok) {
       const refused = refusedBy(answer.refusal);
-      return { ...asked, status: refused.status, answer: problemBody(refused) };
+      return { ...asked, status: refused.status, response: problemBody(refused) };
     }
-    const { text, status } = answerOf(tables, call.command, answer);
-    return { ...asked, status, answer: JSON.parse(text) as unknown };
+    const { body: response, status } = answerOf(tables, call.command, answer);
+    return { ...asked, status, response };
   });
 }
 
 function look(tables: Tables, index: number, { stock: query }: Look) {
-  const answer = JSON.parse(tellStock(tables, index, StockQuery.parse(query))) as unknown;
-  return { method: STOCK.method, path: STOCK.path, params: {}, query, status: STOCK.status, answer };
+  const response = JSON.parse(tellStock(tables, index, StockQuery.parse(query))) as unknown;
+  return { method: 'GET', path: '/api/v2/stock', params: {}, query, status: 200, response };
 }
 
 function callOf(step: Step | Whole) {

@@ -1,5 +1,5 @@
 /** `GET /api/v2/export…`: tables as CSV, and everything as one JSON, in slices of the event loop. */
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type ExportName, SHEET_NAMES } from '../../../shared/contract/files.ts';
 import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
@@ -8,24 +8,22 @@ import { gathered } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { bodyOf, breakOffUnread, whenOver } from '../long-answers.ts';
 import { Refused } from '../refused.ts';
-import { check } from './check.ts';
+import type { ZodApp } from '../check.ts';
+import { upToDate } from '../consistency.ts';
 import { createRoom } from './room.ts';
-import { Consistency } from './list.ts';
-import { upToDate } from './route.ts';
-
-export const EXPORT_PATHS = ['/api/v2/export', '/api/v2/export/:sheet'] as const;
-
-export const SheetParams = z.object({ sheet: z.enum([...SHEET_NAMES, 'activity']) });
-export const ExportQuery = z.strictObject({ consistency: Consistency });
+import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 /** So many at a time at each door: while one is under way, every change also keeps for it what was there before. */
 export const MAX_EXPORTS = 8;
 
 /** Puts both calls on `app`. They answer 503 while `MAX_EXPORTS` are under way. */
-export function registerExports(app: FastifyInstance, workstation: Workstation, unreadMs?: number): void {
+export function registerExports(app: ZodApp, workstation: Workstation, unreadMs?: number): void {
   const room = createRoom(MAX_EXPORTS);
-  const answer = async (what: ExportName | 'activity', request: FastifyRequest, reply: FastifyReply) => {
-    const { consistency } = check(ExportQuery, request.query, 'Query');
+  const answer = async (
+    what: ExportName | 'activity',
+    { consistency }: z.output<typeof ReadQuery>,
+    reply: FastifyReply,
+  ) => {
     const leave = room.enter();
     if (leave === null) throw full();
     whenOver(reply.raw, leave);
@@ -33,16 +31,30 @@ export function registerExports(app: FastifyInstance, workstation: Workstation, 
     await upToDate(workstation, consistency);
     return send(reply, exportNow(what, workstation.shop));
   };
-  app.get(EXPORT_PATHS[0], (request, reply) => answer('everything', request, reply));
-  app.get(EXPORT_PATHS[1], (request, reply) =>
-    answer(check(SheetParams, request.params, 'Path').sheet, request, reply),
-  );
+  app.get('/api/v2/export', {
+    schema: {
+      summary: 'Export all shop data as one JSON file.',
+      querystring: ReadQuery,
+      response: { 200: z.object({ format: z.string(), version: z.number() }), ...problems() },
+    },
+    handler: ({ query }, reply) => answer('everything', query, reply),
+  });
+  app.get('/api/v2/export/:sheet', {
+    schema: {
+      summary: 'Export a table as CSV.',
+      description: 'Every table except `activity` can be imported again.',
+      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'activity']) }),
+      querystring: ReadQuery,
+      response: { 200: mediaResponse('text/csv'), ...problems() },
+    },
+    handler: ({ params, query }, reply) => answer(params.sheet, query, reply),
+  });
 }
 
 const full = () =>
   new Refused(
     503,
-    'This workstation is busy with other exports: ask again in a moment.',
+    'Too many exports are in progress. Try again shortly.',
     {
       'retry-after': '2',
     },

@@ -36,7 +36,7 @@ const oneOf = <E>(values: readonly string[], of: (record: E) => string): Field<E
 
 const When = z
   .union([z.string().regex(/^\d{1,15}$/), z.iso.datetime({ offset: true })], {
-    error: 'must be epoch milliseconds or such as 2026-05-01T08:00:00Z',
+    error: 'must be epoch milliseconds or a timestamp such as 2026-05-01T08:00:00Z',
   })
   .meta({ description: 'Epoch milliseconds, or ISO 8601 with an offset.' });
 const timeOf = (asked: string) => (/^\d+$/.test(asked) ? Number(asked) : Date.parse(asked));

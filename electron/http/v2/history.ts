@@ -2,26 +2,13 @@
  * The newest changes, kept so that somebody who was away for a moment goes on where it was. They are put into words when the
  * first one asks for them: on most workstations nobody ever does.
  */
-import type { Change, Filing } from '../../../shared/domain/model.ts';
 import { drain } from '../../../shared/domain/steps.ts';
-import type { Id } from '../../../shared/domain/text.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
 /** What is kept at most; the oldest goes first. `bytes`: of what was put into words. */
 export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
 export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
-
-/**
- * What a batch did. An activity is known by its id alone once the batch has waited: its archive has it for good, and here it
- * would be the largest part of what every change leaves in memory.
- */
-type Done = Readonly<{ changes: readonly Change[]; filings: readonly (Filing | Id)[] }>;
-
-const byId = ({ changes, filings }: ChangeBatch): Done => ({
-  changes,
-  filings: filings.map((filing) => (filing.archive === 'activity' ? filing.entity.id : filing)),
-});
 
 /** One batch, and its event. */
 type Kept = {
@@ -30,7 +17,7 @@ type Kept = {
   /** One that changes nothing counts, too, or there could be any number of them. */
   readonly changes: number;
   /** Null once somebody has asked for it, or it is gone. */
-  batch: Done | null;
+  batch: ChangeBatch | null;
   /** Null until it is in words, and once it is gone. */
   bytes: Buffer | null;
   isGone: boolean;
@@ -45,15 +32,14 @@ const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: cha
 /** The JSON of a `ChangeBatch`, record by record. @param most it breaks off once it is longer: nobody is handed such a frame (`#trim`) */
 function* inSteps(
   { from, to }: Kept,
-  { changes, filings }: Done,
+  { changes, filings }: ChangeBatch,
   most: number,
-  filed: (activity: Id) => unknown,
 ): Generator<undefined, string> {
   let data = `{"from":${from},"to":${to}`;
   for (const [name, list] of Object.entries({ changes, filings })) {
     data += `,"${name}":[`;
     for (const [i, record] of list.entries()) {
-      data += (i === 0 ? '' : ',') + JSON.stringify(typeof record === 'string' ? filed(record) : record);
+      data += (i === 0 ? '' : ',') + JSON.stringify(record);
       if (data.length > most) return data;
       yield;
     }
@@ -154,8 +140,6 @@ export class History {
     this.#index = to;
     this.#trim();
     this.#tell();
-    // Whoever follows has asked for it by now.
-    if (frame.batch !== null) frame.batch = byId(batch);
   }
 
   /** Puts it into words, unless that is done or under way. */
@@ -163,10 +147,7 @@ export class History {
     const { batch } = frame;
     if (batch === null) return;
     frame.batch = null;
-    const steps = inSteps(frame, batch, this.#limits.bytes, (id) => ({
-      archive: 'activity',
-      entity: this.#workstation.shop.archive.activity.get(id),
-    }));
+    const steps = inSteps(frame, batch, this.#limits.bytes);
     if (frame.changes <= AT_ONCE) return this.#written(frame, drain(steps));
     void inSlices(steps).then((data) => {
       this.#written(frame, data);

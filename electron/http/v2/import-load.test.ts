@@ -100,7 +100,7 @@ describe('many files at once', () => {
     const { headers, body } = await bring('printers', CSV);
     expect([headers.get('retry-after'), body.detail]).toEqual([
       '2',
-      expect.stringMatching(/busy with other files/),
+      expect.stringMatching(/Too many imports/),
     ]);
     expect(served.solo.shop.printers.size).toBe(0);
     // Whoever leaves makes room.
@@ -223,5 +223,5 @@ it('work on a file ends with whoever waits for it', async () => {
 
 it('a file that is larger than any may be is refused by its size', async () => {
   const { status, body } = await bring('printers', 'x'.repeat(25 * 1024 * 1024));
-  expect([status, body.detail]).toEqual([413, 'A file may have 24 MB: split it into several.']);
+  expect([status, body.detail]).toEqual([413, 'The file is larger than 24 MB. Split it into smaller files.']);
 });

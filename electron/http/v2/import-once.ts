@@ -68,7 +68,7 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
 
 /** What is wrong with a file, as a refusal. */
 function withErrors({ errors }: FilePlan): Refused {
-  const detail = `Nothing was brought in: ${errorCount(errors.length)}.`;
+  const detail = `Nothing was imported: ${errorCount(errors.length)}.`;
   const told = problemErrors(errors.slice(0, TOLD));
   return new Refused(422, detail, {}, 'importErrors', { errors: told });
 }

@@ -6,7 +6,7 @@ import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { FILE_KINDS, type FileKind } from '../../../shared/contract/files.ts';
-import type { ImportAnswer } from '../../../shared/contract/imports.ts';
+import { ImportAnswer } from '../../../shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
 import { kindSteps } from '../../../shared/transfer/file.ts';
 import { planFile, toldOf } from '../../viewer/plan-file.ts';
@@ -14,22 +14,47 @@ import { inSlices } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { whenOver } from '../long-answers.ts';
 import { Refused } from '../refused.ts';
-import { check, checkKey, checkOperator } from './check.ts';
 import { bringIn } from './import-once.ts';
 import type { Room } from './room.ts';
-
-export const IMPORT_PATH = '/api/v2/import/:what';
+import { keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
 const TYPES = ['text/csv', 'application/json', 'application/octet-stream'];
 
-export const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
-export const ImportQuery = z.strictObject({ dryRun: z.enum(['true', 'false']).default('false') });
+const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
+const ImportQuery = z.strictObject({ dryRun: z.enum(['true', 'false']).default('false') });
+const ImportHeaders = WriteHeaders.partial();
+const ImportBody = z
+  .instanceof(Buffer, { error: 'must be a file' })
+  .meta({ type: 'string', format: 'binary' });
+
+const schema = {
+  summary: 'Import a file.',
+  description: [
+    'Accepts a CSV table, a full PrintRaft export, or JSON from Spoolman or the original system.',
+    'Set `what` to `auto` to detect the kind. Each request is atomic.',
+    'A large full export is imported in parts: while the response has `left`, send the file again with a new key.',
+    'Its rejected records are counted in `leftOut` and listed in `warnings`.',
+    '`dryRun=true` previews the result and changes nothing. Every other request needs an `Idempotency-Key`.',
+  ].join(' '),
+  consumes: TYPES,
+  params: ImportParams,
+  querystring: ImportQuery,
+  headers: ImportHeaders,
+  body: ImportBody,
+  response: { 200: ImportAnswer, ...WRITE_PROBLEMS },
+};
+type ImportRoute = {
+  Params: z.output<typeof ImportParams>;
+  Querystring: z.output<typeof ImportQuery>;
+  Headers: z.output<typeof ImportHeaders>;
+  Body: Buffer;
+};
 
 /** As the contract has it, of lists that nobody may change any more. */
 type Told = Pick<ImportAnswer, 'kind' | 'applied'> & ReturnType<typeof toldOf>;
 
 const full = () =>
-  new Refused(503, 'This workstation is busy with other files: send yours again in a moment.', {
+  new Refused(503, 'Too many imports are in progress. Try again shortly.', {
     'retry-after': '2',
   });
 
@@ -55,27 +80,33 @@ export function registerImports(app: FastifyInstance, workstation: Workstation, 
     child.setErrorHandler((error) => {
       throw inWords(error);
     });
-    child.post(IMPORT_PATH, { bodyLimit: MAX_UPLOAD_BYTES }, (request, reply) => {
-      const told = answer(workstation, request, reply);
-      work.set(request, told);
-      return told;
-    });
+    child.post<ImportRoute>(
+      '/api/v2/import/:what',
+      { schema, bodyLimit: MAX_UPLOAD_BYTES },
+      (request, reply) => {
+        const told = answer(workstation, request, reply);
+        work.set(request, told);
+        return told;
+      },
+    );
     done();
   });
 }
 
-async function answer(workstation: Workstation, request: FastifyRequest, reply: FastifyReply): Promise<Told> {
-  const { what } = check(ImportParams, request.params, 'Path');
-  const dryRun = check(ImportQuery, request.query, 'Query').dryRun === 'true';
-  const key = dryRun ? '' : checkKey(request.headers['idempotency-key']);
-  const operator = checkOperator(request.headers['operator']);
+async function answer(
+  workstation: Workstation,
+  request: FastifyRequest<ImportRoute>,
+  reply: FastifyReply,
+): Promise<Told> {
+  const { what } = request.params;
+  const dryRun = request.query.dryRun === 'true';
+  const { 'idempotency-key': key = '', operator } = request.headers;
+  if (!dryRun && key === '') throw keyRequired();
   const bytes = request.body;
-  if (!Buffer.isBuffer(bytes)) throw new Refused(400, 'The body must be a file.');
   const leaving = new AbortController();
-  whenOver(reply.raw, () => leaving.abort(new Refused(503, 'Whoever sent the file has left.')));
+  whenOver(reply.raw, () => leaving.abort(new Refused(503, 'The client disconnected.')));
   const { signal } = leaving;
   const kind = what === 'auto' ? await recognised(bytes, signal) : what;
-  reply.header('cache-control', 'no-store');
   if (!dryRun) {
     const done = await bringIn({ workstation, kind, bytes, key, operator, signal });
     return { kind, applied: true, ...toldOf(done) };
@@ -91,12 +122,7 @@ async function recognised(bytes: Uint8Array, signal: AbortSignal): Promise<FileK
   if (known.kind === null) throw new Refused(422, known.message, {}, 'importKind');
   if (known.sure) return known.kind;
   const kinds = FILE_KINDS.join(', ');
-  throw new Refused(
-    422,
-    `What this file holds cannot be told for sure: say which of ${kinds}.`,
-    {},
-    'importKind',
-  );
+  throw new Refused(422, `Could not detect the kind of file. Specify one of: ${kinds}.`, {}, 'importKind');
 }
 
 /** What Fastify refuses by itself, in the words of this door. */
@@ -104,7 +130,7 @@ function inWords(error: unknown): unknown {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const megabytes = MAX_UPLOAD_BYTES / 1024 / 1024;
   if (code === 'FST_ERR_CTP_BODY_TOO_LARGE')
-    return new Refused(413, `A file may have ${megabytes} MB: split it into several.`);
+    return new Refused(413, `The file is larger than ${megabytes} MB. Split it into smaller files.`);
   if (code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE')
     return new Refused(415, `Content-Type must be one of ${TYPES.join(', ')}`);
   return error;

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { KindName } from '../../../shared/contract/v2.ts';
 import type { Archive, State } from '../../../shared/domain/model.ts';
+import { Consistency } from '../consistency.ts';
 import { fromTop, walkArchive } from './archive-walk.ts';
 import { type Cursor, decode } from './cursor.ts';
 import { filterOf, filterShape } from './filters.ts';
@@ -17,14 +18,16 @@ const Limit = z
   .regex(/^\d{1,4}$/, 'must be a whole number')
   .transform(Number)
   .pipe(z.int().min(1, 'must be at least 1').max(MOST, `must be at most ${MOST}`))
-  .meta({ type: 'integer', minimum: 1, maximum: MOST, description: `The usual is ${USUAL}.` });
-
-export const Consistency = z.enum(['linearizable', 'local']).optional();
+  .meta({ type: 'integer', minimum: 1, maximum: MOST, description: `Page size. Defaults to ${USUAL}.` });
 
 /** How a list is read on, and from where. */
 export const PAGING = {
   limit: Limit.optional(),
-  cursor: z.string().max(16_384, 'must be the next of a page of this list').optional(),
+  cursor: z
+    .string()
+    .max(16_384, 'must be the `next` value from a page of this list')
+    .optional()
+    .meta({ description: 'The `next` value of the previous page.' }),
   consistency: Consistency,
 } as const;
 

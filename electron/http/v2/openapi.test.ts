@@ -76,7 +76,7 @@ describe('the description', () => {
     for (const type of Object.keys(Commands) as (keyof typeof Commands)[]) {
       const { method, path } = placeOf(type);
       const operation = document.paths[braced(path)]?.[method.toLowerCase()];
-      const key = operation?.parameters.find(({ name }) => name === 'Idempotency-Key');
+      const key = operation?.parameters.find(({ name }) => name === 'idempotency-key');
       expect([type, key?.required]).toEqual([type, true]);
     }
     for (const path of ['queue', 'stock']) expect(document.paths[`/api/v2/${path}`]).toHaveProperty('get');
@@ -91,6 +91,7 @@ describe('the description', () => {
       'Job',
       'Print',
       'Printer',
+      'Problem',
       'Reason',
       'Spool',
       'Stock',

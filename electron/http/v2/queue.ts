@@ -1,6 +1,5 @@
 /** `GET /api/v2/queue`: for each job of which copies wait, where it would fit, and what is in the way. */
 import { z } from 'zod';
-import { pageOf } from '../../../shared/contract/v2.ts';
 import { misfitWords } from '../../../shared/contract/words.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import type { Misfit } from '../../../shared/domain/fit.ts';
@@ -8,31 +7,32 @@ import type { Shop } from '../../../shared/domain/model.ts';
 import { type Waiting, waitingJobs } from '../../../shared/domain/suggest.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import { badCursor, decode } from './cursor.ts';
-import { PAGING, USUAL } from './list.ts';
+import { USUAL } from './list.ts';
 import { queue as order } from './order.ts';
 import { Page } from './page.ts';
-import { Nothing } from './reads.ts';
-import { type Route, route, upToDate } from './route.ts';
 
 const LIST = 'queue';
 
 const Reason = z
   .looseObject({ code: z.string(), words: z.string() })
-  .meta({ id: 'Reason', description: 'A code with what its words are made of.' });
+  .meta({ id: 'Reason', description: 'A reason code, its parameters, and an English message in `words`.' });
 const Reasons = z.array(Reason);
 export const WaitingJob = z
   .object({
     job: z.string(),
     held: z.boolean(),
     waits: Reasons.meta({
-      description: 'Why it waits; none where it can start on the first of its printers.',
+      description: 'Why the job cannot start. Empty if it can start on the first printer listed.',
     }),
     printers: z.array(
       z.object({
         printer: z.string(),
-        spool: z.string().nullable().meta({ description: 'Null where there is none that would do.' }),
-        changes: z.int().meta({ description: 'Spools to be put in first.' }),
-        obstacles: Reasons.meta({ description: 'What is in the way there now.' }),
+        spool: z
+          .string()
+          .nullable()
+          .meta({ description: 'The suggested spool, or null if none is suitable.' }),
+        changes: z.int().meta({ description: 'Number of spools to load first.' }),
+        obstacles: Reasons.meta({ description: 'What blocks the job on this printer.' }),
       }),
     ),
   })
@@ -69,22 +69,3 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: Asked): Gener
   }
   return page.toText(LIST, null, index);
 }
-
-export const QUEUE: Route = route(
-  {
-    method: 'GET',
-    path: '/api/v2/queue',
-    summary:
-      'The jobs of which copies wait, in the order of the queue: where each would fit, and why it waits.',
-    params: Nothing,
-    query: z.strictObject(PAGING),
-    body: null,
-    status: 200,
-    answer: pageOf(WaitingJob),
-    refusals: [],
-  },
-  async ({ workstation, inLine, query }) => {
-    await upToDate(workstation, query.consistency);
-    return { text: await inLine(() => readQueue(workstation.shop, workstation.appliedIndex, query)) };
-  },
-);

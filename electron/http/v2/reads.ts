@@ -1,55 +1,96 @@
-/** The rows of `/api/v2` that read: each kind as a list, and one record of it. */
+/** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
 import { type KindName, pageOf, RECORDS } from '../../../shared/contract/v2.ts';
-import { Id } from '../../../shared/domain/text.ts';
+import type { State } from '../../../shared/domain/model.ts';
+import type { FastifyReply } from 'fastify';
+import type { Workstation } from '../../workstation-interface.ts';
+import type { ZodApp } from '../check.ts';
+import { upToDate } from '../consistency.ts';
+import { createListQueue } from '../list-line.ts';
+import { sendJson } from '../long-answers.ts';
 import { KIND_OF, recordOf } from './kinds.ts';
-import { Consistency, listQuery, readPage } from './list.ts';
+import { listQuery, PAGING, readPage } from './list.ts';
+import { readQueue, WaitingJob } from './queue.ts';
 import { refusedBy } from './refuse.ts';
-import { type Route, route, upToDate } from './route.ts';
+import { IdParams, problems, ReadQuery } from './schemas.ts';
+import { Stock, StockQuery, tellStock } from './stock.ts';
 
-export const Nothing = z.object({});
-export const OneParams = z.object({ id: Id });
-const kinds = Object.keys(RECORDS) as KindName[];
-const base = { method: 'GET', body: null, status: 200, refusals: [] } as const;
-
-const ORDER: Readonly<Record<KindName, string>> = {
-  filaments: 'The filaments, in the order in which they were added.',
-  spools: 'The spools, in the order in which they were added.',
-  printers: 'The printers, in the order in which they were added.',
-  jobs: 'The jobs: those of the queue in its order, then those that are over, newest first, archived ones too.',
-  prints: 'The prints: those that run, then those that are over, newest first, archived ones too.',
-  activity: 'Who changed what, newest first.',
+const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string }>>> = {
+  filaments: { list: 'List filaments, oldest first.', get: 'Get a filament.' },
+  spools: { list: 'List spools, oldest first.', get: 'Get a spool.' },
+  printers: { list: 'List printers, oldest first.', get: 'Get a printer.' },
+  jobs: {
+    list: 'List open jobs in queue order, then finished and archived jobs, newest first.',
+    get: 'Get a job, even if it is archived.',
+  },
+  prints: {
+    list: 'List running prints, then finished and archived prints, newest first.',
+    get: 'Get a print, even if it is archived.',
+  },
+  activity: { list: 'List the activity log, newest first.', get: 'Get an entry of the activity log.' },
 };
 
-function list(kind: KindName): Route {
-  const shapes = { path: `/api/v2/${kind}`, summary: ORDER[kind], params: Nothing };
-  return route(
-    { ...base, ...shapes, query: listQuery(kind), answer: pageOf(RECORDS[kind]) },
-    async ({ workstation, inLine, query }) => {
-      await upToDate(workstation, query.consistency);
-      return { text: await inLine(() => readPage(workstation.shop, workstation.appliedIndex, kind, query)) };
-    },
-  );
-}
+const pageResponses = (item: z.ZodType) => ({ 200: pageOf(item), ...problems() });
 
-function one(kind: KindName): Route {
-  return route(
-    {
-      ...base,
-      path: `/api/v2/${kind}/:id`,
-      summary: `One of the ${kind === 'activity' ? 'activities' : kind}, archived ones too.`,
-      params: OneParams,
-      query: z.strictObject({ consistency: Consistency }),
-      answer: RECORDS[kind],
-      refusals: [404],
-    },
-    async ({ workstation, params: { id }, query }) => {
-      await upToDate(workstation, query.consistency);
-      const record = recordOf(workstation.shop, kind, id);
-      if (record === undefined) throw refusedBy({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
-      return { text: JSON.stringify(record) };
-    },
-  );
-}
+export function registerReads(app: ZodApp, workstation: Workstation): void {
+  const enqueue = createListQueue(workstation);
+  const sendPage = async <Query extends z.output<typeof ReadQuery>>(
+    reply: FastifyReply,
+    query: Query,
+    read: (shop: State, index: number, query: Query) => string | Promise<string>,
+  ) => {
+    await upToDate(workstation, query.consistency);
+    return sendJson(
+      reply,
+      await enqueue(reply.raw, () => read(workstation.shop, workstation.appliedIndex, query)),
+    );
+  };
 
-export const READS: readonly Route[] = kinds.flatMap((kind) => [list(kind), one(kind)]);
+  for (const kind of Object.keys(RECORDS) as KindName[]) {
+    const record: z.ZodType = RECORDS[kind];
+    app.get(`/api/v2/${kind}`, {
+      schema: {
+        summary: SUMMARIES[kind].list,
+        querystring: listQuery(kind),
+        response: pageResponses(record),
+      },
+      handler: ({ query }, reply) =>
+        sendPage(reply, query, (shop, index) => readPage(shop, index, kind, query)),
+    });
+
+    app.get(`/api/v2/${kind}/:id`, {
+      schema: {
+        summary: SUMMARIES[kind].get,
+        params: IdParams,
+        querystring: ReadQuery,
+        response: { 200: record, ...problems(404) },
+      },
+      handler: async ({ params: { id }, query }) => {
+        await upToDate(workstation, query.consistency);
+        const found = recordOf(workstation.shop, kind, id);
+        if (found === undefined) throw refusedBy({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
+        return found;
+      },
+    });
+  }
+
+  app.get('/api/v2/queue', {
+    schema: {
+      summary: 'List jobs with copies left to print, in queue order.',
+      description:
+        'Each entry names the printers that suit the job and anything that keeps it from starting.',
+      querystring: z.strictObject(PAGING),
+      response: pageResponses(WaitingJob),
+    },
+    handler: ({ query }, reply) => sendPage(reply, query, readQueue),
+  });
+
+  app.get('/api/v2/stock', {
+    schema: {
+      summary: 'List the stock of each filament: remaining, reserved, available and to reorder.',
+      querystring: StockQuery,
+      response: pageResponses(Stock),
+    },
+    handler: ({ query }, reply) => sendPage(reply, query, tellStock),
+  });
+}

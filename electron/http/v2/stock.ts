@@ -1,6 +1,5 @@
 /** `GET /api/v2/stock`: what there is of each filament, what of it is promised, and what is to be bought. */
 import { z } from 'zod';
-import { pageOf } from '../../../shared/contract/v2.ts';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
 import { type FilamentStock, isToBuy, stockOf } from '../../../shared/domain/stock.ts';
 import { badCursor, decode } from './cursor.ts';
@@ -8,8 +7,6 @@ import { filterOf, filterShape } from './filters.ts';
 import { PAGING, USUAL } from './list.ts';
 import { STAGES } from './order.ts';
 import { Page } from './page.ts';
-import { Nothing } from './reads.ts';
-import { type Route, route, upToDate } from './route.ts';
 
 const LIST = 'stock';
 const [order] = STAGES.filaments;
@@ -19,28 +16,28 @@ const mg = z.int();
 export const Stock = z
   .object({
     ...{ filament: text, maker: text, material: text, colour: text },
-    spools: z.int().meta({ description: 'In use.' }),
-    remainingMg: mg.meta({ description: 'On them.' }),
+    spools: z.int().meta({ description: 'Number of active spools.' }),
+    remainingMg: mg.meta({ description: 'Filament left on the active spools.' }),
     reservedMg: mg.meta({
-      description: 'Promised to jobs that name one of the spools, and to running prints.',
+      description: 'Reserved by running prints and by jobs assigned to these spools.',
     }),
     demandedMg: mg.meta({
-      description: 'Its part of what jobs that name no spool are promised of its material and colour.',
+      description: "This filament's share of the reservations made by material and colour, without a spool.",
     }),
-    freeMg: mg.meta({ description: 'Promised to nobody; negative where a scale found less.' }),
+    freeMg: mg.meta({ description: 'Not reserved. Negative if weighing found less than is reserved.' }),
     reorderBelowMg: mg.nullable(),
-    missingMg: mg.meta({ description: 'To be bought, so that reorderBelowMg is free; 0 for nothing.' }),
+    missingMg: mg.meta({ description: 'Amount to buy to bring `freeMg` up to `reorderBelowMg`, or 0.' }),
   })
   .meta({ id: 'Stock' });
 
 export const StockQuery = z.strictObject({
   ...PAGING,
-  filament: text.max(200).optional().meta({ description: 'Only the one with this id.' }),
+  filament: text.max(200).optional().meta({ description: 'Filter by filament ID.' }),
   ...filterShape('filaments'),
   reorder: z
     .enum(['true', 'false'])
     .optional()
-    .meta({ description: 'Only what is to be bought (true), or not (false). Nobody buys what is retired.' }),
+    .meta({ description: 'Filter by whether the filament needs reordering. Retired filaments never do.' }),
 });
 type Asked = z.output<typeof StockQuery>;
 
@@ -80,22 +77,3 @@ function following(cursor: string | undefined): (filament: Filament) => boolean 
   if (place.in !== 'table' || place.stage !== order.name) throw badCursor();
   return order.follows(place.after);
 }
-
-export const STOCK: Route = route(
-  {
-    method: 'GET',
-    path: '/api/v2/stock',
-    summary:
-      'What there is of each filament, in the order in which they were added: on its spools, promised, free, and to be bought.',
-    params: Nothing,
-    query: StockQuery,
-    body: null,
-    status: 200,
-    answer: pageOf(Stock),
-    refusals: [],
-  },
-  async ({ workstation, inLine, query }) => {
-    await upToDate(workstation, query.consistency);
-    return { text: await inLine(() => tellStock(workstation.shop, workstation.appliedIndex, query)) };
-  },
-);

@@ -1,27 +1,26 @@
 /**
- * The rows of `/api/v2` that write, made from the domain's table of commands: `job.create` is `POST /jobs`, `job.edit`
+ * The write routes, generated from the domain's table of commands: `job.create` is `POST /jobs`, `job.edit`
  * is `PATCH /jobs/:id`, and any other `job.start` is `POST /jobs/:id/start`. `POST /commands` takes any of them.
  */
+import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
+import { isFields } from '../../../shared/contract/fields.ts';
 import { type KindName, RECORDS, writtenOf } from '../../../shared/contract/v2.ts';
 import type { Answer } from '../../../shared/domain/answers.ts';
 import {
-  type Command,
   Commands,
   type CommandInput,
   CommandSchema,
   type CommandType,
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
+import { abridged } from '../../viewer/abridged.ts';
+import type { Workstation } from '../../workstation-interface.ts';
+import { invalidRequest, type ZodApp } from '../check.ts';
 import { locationOf, PATH_OF, recordOf } from './kinds.ts';
-import { Nothing, OneParams } from './reads.ts';
 import { refusedBy } from './refuse.ts';
-import { type Answered, type Call, type Route, route } from './route.ts';
+import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 import { SUMMARIES } from './summaries.ts';
-
-/** What a rule may say to any of them. */
-const REFUSALS = [404, 409, 422] as const;
-const base = { query: Nothing, refusals: REFUSALS } as const;
 
 const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
   'filament.create',
@@ -49,7 +48,7 @@ export function placeOf(type: CommandType): Readonly<{ method: 'POST' | 'PATCH';
   return { method: 'POST', path: `${path}/:id/${verb}` };
 }
 
-/** The command of a call. @param id of the path, where it has one. The body has passed the row's schema. */
+/** The command of a call. @param id of the path, where it has one. The body has passed the route's schema. */
 export function commandOf(type: CommandType, id: string | undefined, body: object): CommandInput {
   const named = id === undefined ? {} : { [idField(type)]: id };
   return { ...body, ...named, type } as CommandInput;
@@ -64,69 +63,76 @@ function leadOf(command: CommandInput): CommandType {
 }
 
 /** What is answered to a command that was carried out. @throws Refused where a rule forbids it */
-export function answerOf(shop: State, command: CommandInput, answer: Answer): Required<Answered> {
+export function answerOf(shop: State, command: CommandInput, answer: Answer) {
   if (!answer.ok) throw refusedBy(answer.refusal);
   const { id, ids } = answer;
   const kind = kindOf(leadOf(command));
-  const told = { id, ...(ids === undefined ? {} : { ids }), entity: recordOf(shop, kind, id) ?? null };
+  const body = { id, ...(ids === undefined ? {} : { ids }), entity: recordOf(shop, kind, id) ?? null };
   const isNew = command.type !== 'batch' && CREATES.has(command.type);
   return {
-    text: JSON.stringify(told),
+    body,
     headers: isNew ? { location: locationOf(kind, id) } : {},
     status: isNew ? 201 : 200,
   };
 }
 
-type Writing = Pick<Call<unknown, unknown, unknown>, 'workstation' | 'key' | 'operator'>;
+export const COMMAND_TYPES = Object.keys(Commands) as CommandType[];
 
-async function carryOut({ workstation, key, operator }: Writing, command: CommandInput): Promise<Answered> {
-  const by = operator === undefined ? { key } : { key, operator };
-  const answer = await workstation.execute(command, by);
-  return answerOf(workstation.shop, command, answer);
-}
+/** Requires the key, defaults an absent body to `{}`, and truncates oversized lists so that validation stays cheap. */
+const preValidation: preValidationHookHandler = (request, _reply, done) => {
+  const { headers, body = {} } = request;
+  if (headers['idempotency-key'] === undefined) return done(keyRequired());
+  if (!isFields(body)) return done(invalidRequest('Body', [{ path: '', message: 'must be a JSON object' }]));
+  request.body = abridged(body);
+  done();
+};
 
-function write(type: CommandType): Route {
-  const { method, path } = placeOf(type);
-  // Of which command it is does not matter here: every one is an object's schema.
-  const whole: z.ZodObject = Commands[type];
-  const hasId = path.includes(':id');
-  return route(
-    {
-      ...base,
+export function registerWrites(app: ZodApp, workstation: Workstation): void {
+  const execute = async (
+    reply: FastifyReply,
+    { 'idempotency-key': key, operator }: z.output<typeof WriteHeaders>,
+    command: CommandInput,
+  ) => {
+    const answer = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
+    const { status, headers, body } = answerOf(workstation.shop, command, answer);
+    return reply.code(status).headers(headers).send(body);
+  };
+
+  const anyResult = writtenOf(z.union(Object.values(RECORDS)));
+  app.post('/api/v2/commands', {
+    schema: {
+      summary: 'Run any command, or an atomic batch of commands.',
+      description: '`type` selects the command. A single command that creates a record returns 201.',
+      headers: WriteHeaders,
+      body: CommandSchema,
+      response: { 200: anyResult, 201: anyResult, ...WRITE_PROBLEMS },
+    },
+    preValidation,
+    handler: ({ headers, body }, reply) => execute(reply, headers, body),
+  });
+
+  for (const type of COMMAND_TYPES) {
+    const { method, path } = placeOf(type);
+    const fields: z.ZodObject = Commands[type];
+    const hasId = path.includes(':id');
+    const params: z.ZodType<{ id?: string }> = hasId ? IdParams : z.object({});
+    app.route({
       method,
-      path,
-      summary: SUMMARIES[type],
-      params: hasId ? OneParams : Nothing,
-      body: hasId ? withoutField(whole, idField(type)) : whole,
-      status: CREATES.has(type) ? 201 : 200,
-      answer: writtenOf(RECORDS[kindOf(type)]),
-    },
-    (call) => {
-      const { id } = call.params as { id?: string };
-      return carryOut(call, commandOf(type, id, call.body));
-    },
-  );
+      url: path,
+      schema: {
+        summary: SUMMARIES[type],
+        params,
+        headers: WriteHeaders,
+        body: hasId ? withoutField(fields, idField(type)) : fields,
+        response: { [CREATES.has(type) ? 201 : 200]: writtenOf(RECORDS[kindOf(type)]), ...WRITE_PROBLEMS },
+      },
+      preValidation,
+      handler: (request, reply) =>
+        execute(reply, request.headers, commandOf(type, request.params.id, request.body)),
+    });
+  }
 }
 
 function withoutField({ shape }: z.ZodObject, field: string): z.ZodObject {
   return z.object(Object.fromEntries(Object.entries(shape).filter(([name]) => name !== field)));
 }
-
-const anyCommand = route(
-  {
-    ...base,
-    method: 'POST',
-    path: '/api/v2/commands',
-    summary:
-      'Any command, told apart by its type, or several (batch), all of them or none. What makes a record is answered with 201.',
-    params: Nothing,
-    body: CommandSchema,
-    status: 200,
-    also: 201,
-    answer: writtenOf(z.union(Object.values(RECORDS))),
-  },
-  (call) => carryOut(call, call.body satisfies Command),
-);
-
-export const COMMAND_TYPES = Object.keys(Commands) as CommandType[];
-export const WRITES: readonly Route[] = [anyCommand, ...COMMAND_TYPES.map(write)];

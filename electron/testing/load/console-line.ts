@@ -1,8 +1,7 @@
 /** A console's connection to a workstation, as a load needs it: many requests at once, nothing subscribed. */
-import type { Writable } from 'node:stream';
+import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import { inOneWrite } from '../../http/one-write.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 
 const Reply = z.compile(
@@ -29,12 +28,10 @@ type Waiting = Readonly<{ resolve: (result: unknown) => void; reject: (error: Er
 
 export class ConsoleLine {
   readonly #socket: WebSocket;
-  readonly #stream: Writable;
   readonly #waiting = new Map<number, Waiting>();
   #next = 0;
 
-  private constructor(socket: WebSocket, stream: Writable) {
-    this.#stream = stream;
+  private constructor(socket: WebSocket) {
     this.#socket = socket;
     socket.on('message', (data: Buffer) => this.#take(data));
     socket.on('close', () => this.#lost());
@@ -49,11 +46,8 @@ export class ConsoleLine {
       perMessageDeflate: false,
       skipUTF8Validation: true,
     });
-    const stream = await new Promise<Writable>((resolve, reject) => {
-      socket.once('upgrade', (response) => socket.once('open', () => resolve(response.socket)));
-      socket.once('error', reject);
-    });
-    const line = new ConsoleLine(socket, stream);
+    await once(socket, 'open');
+    const line = new ConsoleLine(socket);
     await line.ask('hello', { protocol: PROTOCOL_VERSION });
     return line;
   }
@@ -63,7 +57,6 @@ export class ConsoleLine {
     return new Promise((resolve, reject) => {
       const id = this.#next++;
       this.#waiting.set(id, { resolve, reject });
-      inOneWrite(this.#stream);
       this.#socket.send(JSON.stringify({ id, request, params }));
     });
   }
