@@ -1,51 +1,16 @@
 /** The schemas of forms about jobs: as `schemas.ts`. */
 import { z } from 'zod';
 import { Commands } from '../../shared/domain/commands.ts';
+import type { InputsOf } from '../../shared/domain/fields.ts';
+import { jobFields } from '../../shared/domain/jobs/schema.ts';
 import { Id } from '../../shared/domain/text.ts';
-import { known, length } from './schemas.ts';
-import {
-  amount,
-  blankAsNull,
-  type Decimal,
-  duration,
-  grams,
-  list,
-  localMoment,
-  MILLIMETRES,
-  optionalId,
-  type Reason,
-  WHOLE,
-} from './values.ts';
+import { formSchema } from './entity-form.ts';
+import { type Decimal, grams, optionalId, type Reason } from './values.ts';
 
-const job = Commands['job.create'].shape;
+/** The fields offered for a finished job. All are text, so the decimal separator does not matter. */
+export const jobWords = formSchema(jobFields, '.').pick({ file: true, note: true, customer: true });
 
-const words = { file: job.file, note: job.note.unwrap(), customer: job.customer.unwrap() };
-/** Of a job that is over only words can change. */
-export const jobWords = z.object(words);
-
-const orderSchema = (decimal: Decimal) =>
-  z.object({
-    ...words,
-    printer: blankAsNull(Id),
-    spool: blankAsNull(Id),
-    material: blankAsNull(job.material.unwrap()),
-    colour: blankAsNull(job.colour.unwrap()),
-    weightMg: grams(job.weightMg, decimal),
-    copies: amount(job.copies.unwrap(), WHOLE, decimal),
-    priority: amount(job.priority.unwrap(), WHOLE, decimal),
-    dueAt: blankAsNull(localMoment(job.dueAt.unwrap() as unknown as z.ZodType<number, number>)),
-    estimateSeconds: blankAsNull(
-      duration(job.estimateSeconds.unwrap() as unknown as z.ZodType<number, number>),
-    ),
-    nozzleUm: known(job.nozzleUm.unwrap(), decimal, MILLIMETRES),
-    plate: blankAsNull(job.plate.unwrap()),
-    widthMm: length(decimal),
-    depthMm: length(decimal),
-    heightMm: length(decimal),
-    tags: list(job.tags.unwrap()),
-  });
-
-type Order = z.output<ReturnType<typeof orderSchema>>;
+type Order = InputsOf<typeof jobFields>;
 const isNamed = ({ spool, material }: Order) => spool !== null || material !== null;
 const UNNAMED = { path: ['material'], params: { reason: 'empty' } satisfies Reason };
 /** A job that names its spool asks for no material beside it. */
@@ -53,7 +18,7 @@ const asked = <O extends Order>(values: O): O =>
   values.spool === null ? values : { ...values, material: null, colour: null };
 
 export function jobSchemas(decimal: Decimal) {
-  const order = orderSchema(decimal);
+  const order = formSchema(jobFields, decimal);
   const used = grams(Commands['job.finish'].shape.usedMg.unwrap(), decimal);
   return {
     jobEdit: order.refine(isNamed, UNNAMED).transform(asked),

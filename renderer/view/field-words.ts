@@ -1,6 +1,7 @@
 /** The fields of records, and what they hold, as people read them in a list of what was done. */
 import type { Told } from '../../shared/domain/activity.ts';
 import { fields as catalogue } from '../../shared/words/en/fields.ts';
+import { forms } from '../../shared/words/en/forms.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { priorityWords } from './job-words.ts';
 
@@ -20,9 +21,13 @@ const isNamed = (field: string): field is keyof typeof catalogue.names =>
 const isState = (value: string): value is keyof typeof catalogue.states =>
   Object.hasOwn(catalogue.states, value);
 
-/** What a field is called; one that only a newer program knows is called as it is. */
-export const fieldName = ({ t }: Words, field: string): string =>
-  isNamed(field) ? t(`fields.names.${field}`) : field;
+const hasLabel = (field: string): field is keyof typeof forms.fields => Object.hasOwn(forms.fields, field);
+
+/** A field's name within a sentence. Falls back to its form label, then to its key (a field from a newer version). */
+export function fieldName({ t }: Words, field: string): string {
+  if (isNamed(field)) return t(`fields.names.${field}`);
+  return hasLabel(field) ? t(`forms.fields.${field}`) : field;
+}
 
 /** `402 g`, `0.4, 0.6 mm`, `yes`; `nothing` where nothing was said. */
 export function valueWords(words: Words, field: string, value: unknown): string {

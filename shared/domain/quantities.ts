@@ -36,3 +36,6 @@ const LATEST = 7_258_118_400_000;
 export const Moment = whole('milliseconds')
   .min(0, 'must be in 1970 or later')
   .max(LATEST, 'must be before the year 2200');
+
+/** A count or amount that handlers maintain, so input limits do not apply. */
+export const Count = z.int().nonnegative();

@@ -45,3 +45,9 @@ export const sameText = (one: string, other: string) => lowerCase(one) === lower
 export function byId(one: Id, other: Id): number {
   return one.length - other.length || (one < other ? -1 : one === other ? 0 : 1);
 }
+
+/** Removes duplicates and keeps the order. */
+export const unique = (values: readonly string[]): string[] => [...new Set(values)];
+
+export const Note = line(500);
+export const Tags = z.array(requiredLine(40)).max(20, 'must be at most 20 tags').transform(unique);

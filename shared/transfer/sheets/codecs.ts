@@ -2,7 +2,9 @@
  * How a value is written into a cell and read out of one. Reading gives `undefined` where an empty cell says nothing,
  * because the value cannot be empty: then a record keeps what it has, and a new one gets what is usual.
  */
+import { z } from 'zod';
 import { type Said, said } from '../../contract/file-flaws.ts';
+import { defaultOf, type Field, valueType } from '../../domain/fields.ts';
 import type { Delimiter } from '../csv.ts';
 import { momentText, readMoment } from '../moments.ts';
 import { readDecimal, writeDecimal } from './decimals.ts';
@@ -91,4 +93,24 @@ export function list<V>(item: Codec<V>): Codec<readonly V[]> {
       return ok<readonly V[]>(values);
     },
   };
+}
+
+/** Selects the codec for a field from its type and unit. */
+export function codecFor(field: Field): Codec<unknown> {
+  const { scalar, isList, isNullable } = valueType(field.schema);
+  const item = scalarCodec(scalar, field) as Codec<unknown>;
+  const codec = isList ? (list(item) as Codec<unknown>) : item;
+  return isNullable ? optional(codec) : codec;
+}
+
+const DECIMAL_PLACES = { mg: 3, um: 3, mgPerCm3: 3, cents: 2, seconds: 0 };
+
+function scalarCodec(scalar: z.ZodType, field: Field) {
+  const { unit } = field;
+  if (unit === 'epochMs') return moment;
+  if (scalar instanceof z.ZodNumber) return decimal(unit === undefined ? 0 : DECIMAL_PLACES[unit]);
+  if (scalar instanceof z.ZodBoolean) return yesNo;
+  if (scalar instanceof z.ZodEnum) return oneOf(scalar.options.map(String));
+  if (scalar instanceof z.ZodString) return defaultOf(field) === '' ? text : word;
+  throw new TypeError(`No CSV codec for a field of type ${scalar.type}`);
 }

@@ -4,56 +4,14 @@
  * done and new here, the copies that are left are ordered. Finishing and cancelling is no matter of files either.
  */
 import { said } from '../../contract/file-flaws.ts';
-import { JOB_STATUSES, type Job, type State } from '../../domain/model.ts';
+import { jobFields } from '../../domain/jobs/schema.ts';
+import type { Job, State } from '../../domain/model.ts';
 import { isOver } from '../../domain/indexes.ts';
 import { isSameSource } from '../../domain/promises.ts';
 import { inQueueOrder } from '../../domain/queue.ts';
 import { filed } from '../filed.ts';
-import {
-  decimal,
-  list,
-  oneOf,
-  optionalDecimal,
-  moment,
-  optionalMoment,
-  optionalWord,
-  text,
-  word,
-  yesNo,
-} from './codecs.ts';
 import { edited } from './edited.ts';
-import { type Ask, columnsOf, type Flaw, type RowPlan, type Sheet } from './sheet.ts';
-
-const { column, computed } = columnsOf<Job>();
-
-const columns = [
-  column('id', 'ID', word, 'job', 'job id', 'job_id'),
-  column('file', 'File', word, 'filepath', 'path', 'file name'),
-  column('weightMg', 'Weight (g)', decimal(3), 'weight', 'weight_g', 'print_weight_in_grams'),
-  column('copies', 'Copies', decimal(0), 'quantity'),
-  column('priority', 'Priority', decimal(0)),
-  column('dueAt', 'Due (UTC)', optionalMoment, 'due', 'due date', 'due_at'),
-  column('printer', 'Printer', optionalWord, 'printer id', 'printer_id'),
-  column('spool', 'Spool', optionalWord, 'spool id', 'spool_id', 'filament_id'),
-  column('material', 'Material', optionalWord),
-  column('colour', 'Colour', optionalWord, 'color'),
-  column('nozzleUm', 'Nozzle (mm)', optionalDecimal(3), 'nozzle', 'nozzle_mm'),
-  column('plate', 'Plate', optionalWord),
-  column('widthMm', 'Width (mm)', optionalDecimal(0), 'width', 'width_mm'),
-  column('depthMm', 'Depth (mm)', optionalDecimal(0), 'depth', 'depth_mm'),
-  column('heightMm', 'Height (mm)', optionalDecimal(0), 'height', 'height_mm'),
-  column('tags', 'Tags', list(text)),
-  column('estimateSeconds', 'Estimate (s)', optionalDecimal(0), 'estimate', 'estimate_s', 'estimate_seconds'),
-  column('customer', 'Customer', text),
-  column('note', 'Note', text, 'comment', 'notes'),
-  column('held', 'On hold', yesNo, 'held', 'hold'),
-  column('status', 'Status', oneOf(JOB_STATUSES)),
-  column('done', 'Copies done', decimal(0), 'done'),
-  computed('running', 'Copies printing', decimal(0)),
-  computed('failed', 'Failed prints', decimal(0)),
-  computed('createdAt', 'Created (UTC)', moment, 'created', 'created_at'),
-  computed('completedAt', 'Completed (UTC)', optionalMoment, 'completed', 'completed_at'),
-];
+import { type Ask, columnsFor, type Flaw, type RowPlan, type Sheet } from './sheet.ts';
 
 function* rows(shop: State, past: boolean): Generator<Job> {
   const jobs = [...shop.jobs.values()].sort(inQueueOrder);
@@ -94,7 +52,7 @@ function planNew(given: Partial<Job>): RowPlan {
 /** ID, File, Weight, what it asks for, …; Copies printing, Failed prints, Created and Completed are not read. */
 export const jobSheet: Sheet = {
   table: 'jobs',
-  columns,
+  columns: columnsFor(jobFields),
   needs: [['id'], ['file', 'weightMg']],
   rows,
   plan(given, shop): RowPlan {

@@ -1,12 +1,14 @@
 /** Printers as a sheet. What is on a plate and which spools are loaded is told, and not read: see the spools' sheet. */
+import { z } from 'zod';
+import { managed } from '../../domain/fields.ts';
 import type { Printer } from '../../domain/model.ts';
-import { type Codec, decimal, list, oneOf, optionalDecimal, moment, text, word, yesNo } from './codecs.ts';
+import { printerFields } from '../../domain/printers/schema.ts';
+import { type Codec, list, text } from './codecs.ts';
 import { edited } from './edited.ts';
-import { type Ask, columnsOf, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
-import { MATERIALS, PRINTER_STATES } from '../../domain/model.ts';
+import { type Ask, columnsFor, inIdOrder, type RowPlan, type Sheet, withColumnsAfter } from './sheet.ts';
+import { MATERIALS } from '../../domain/model.ts';
 
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;
-const { column, computed } = columnsOf<PrinterRow>();
 
 const USUAL: ReadonlySet<string> = new Set(MATERIALS);
 /** `PLA, PETG` are two where both are usual ones: a material may be any word, and have a comma in it. */
@@ -19,28 +21,10 @@ const materials: Codec<readonly string[]> = {
   },
 };
 
-const columns = [
-  // People call a printer by its name; here that is its id.
-  column('id', 'ID', word, 'name', 'printer', 'printer id', 'printer_id'),
-  column('maker', 'Maker', word, 'vendor', 'brand', 'company', 'manufacturer'),
-  column('model', 'Model', word),
-  column('note', 'Note', text, 'comment', 'notes'),
-  column('widthMm', 'Width (mm)', optionalDecimal(0), 'width', 'width_mm'),
-  column('depthMm', 'Depth (mm)', optionalDecimal(0), 'depth', 'depth_mm'),
-  column('heightMm', 'Height (mm)', optionalDecimal(0), 'height', 'height_mm'),
-  column('nozzlesUm', 'Nozzles (mm)', list(decimal(3)), 'nozzles', 'nozzle', 'nozzles_mm'),
-  column('slots', 'Slots', decimal(0)),
-  column('plate', 'Plate', text),
-  column('materials', 'Materials', materials),
-  column('tags', 'Tags', list(text)),
-  column('group', 'Group', text),
-  column('maintenance', 'Maintenance', yesNo, 'in maintenance'),
-  column('retired', 'Retired', yesNo, 'archived'),
-  computed('state', 'State', oneOf(PRINTER_STATES)),
-  computed('spools', 'Loaded', list(text)),
-  computed('openJobs', 'Open jobs', decimal(0)),
-  computed('createdAt', 'Created (UTC)', moment, 'created'),
-];
+const columns = withColumnsAfter(columnsFor(printerFields, { materials }), {
+  group: { maintenance: managed(z.boolean(), { csv: ['Maintenance', 'in maintenance'] }) },
+  state: { spools: managed(z.array(z.string()), { csv: ['Loaded'], exportOnly: true }) },
+});
 
 const rowOf = (printer: Printer): PrinterRow => ({
   ...printer,

@@ -1,10 +1,11 @@
 /** What a sheet is: a table of records as rows of cells, out and in. */
 import type { Said } from '../../contract/file-flaws.ts';
 import type { CommandType } from '../../domain/commands.ts';
+import type { FieldMap, RecordOf } from '../../domain/fields.ts';
 import type { State } from '../../domain/model.ts';
 import type { Id } from '../../domain/text.ts';
 import type { Delimiter } from '../csv.ts';
-import type { Codec, Read } from './codecs.ts';
+import { type Codec, codecFor, type Read } from './codecs.ts';
 
 /** A row's values by field: all of them where it is written; those that a file says where it was read. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -52,37 +53,37 @@ export type Sheet = Readonly<{
   plan: (given: Fields, shop: State) => RowPlan;
 }>;
 
-/** Makes columns for the fields of a row, each with a codec for values of its type. */
-export function columnsOf<R extends Fields>() {
-  const make = <F extends keyof R & string>(
-    computed: boolean,
-    field: F,
-    header: string,
-    codec: Codec<R[F]>,
-    aliases: readonly string[],
-  ): Column => ({
-    field,
-    header,
-    aliases,
-    computed,
-    // A sheet writes its own rows only, and those are `R`.
-    write: (row) => codec.write(row[field] as R[F]),
-    read: (cell, delimiter) => codec.read(cell, delimiter),
+/**
+ * One column for each field that has a `csv` header, in the order of the fields.
+ * @param codecs replaces the codec that a field's type and unit would select
+ */
+export function columnsFor<F extends FieldMap>(
+  fields: F,
+  codecs: { readonly [K in keyof F]?: Codec<RecordOf<F>[K]> } = {},
+): Column[] {
+  return Object.entries(fields).flatMap(([name, field]): Column[] => {
+    if (field.csv === undefined) return [];
+    const [header, ...aliases] = field.csv;
+    const { write, read } = (codecs[name] as Codec<unknown> | undefined) ?? codecFor(field);
+    return [
+      {
+        field: name,
+        header,
+        aliases,
+        computed: field.exportOnly === true,
+        write: (row) => write(row[name]),
+        read,
+      },
+    ];
   });
-  return {
-    column: <F extends keyof R & string>(
-      field: F,
-      header: string,
-      codec: Codec<R[F]>,
-      ...aliases: string[]
-    ) => make(false, field, header, codec, aliases),
-    computed: <F extends keyof R & string>(
-      field: F,
-      header: string,
-      codec: Codec<R[F]>,
-      ...aliases: string[]
-    ) => make(true, field, header, codec, aliases),
-  };
+}
+
+/** Adds columns that the entity does not store. `extras` lists them under the field whose column they follow. */
+export function withColumnsAfter(
+  columns: readonly Column[],
+  extras: Readonly<Record<string, FieldMap>>,
+): Column[] {
+  return columns.flatMap((column) => [column, ...columnsFor(extras[column.field] ?? {})]);
 }
 
 const byId = (one: Readonly<{ id: Id }>, other: Readonly<{ id: Id }>) => (one.id < other.id ? -1 : 1);

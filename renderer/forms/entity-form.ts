@@ -1,0 +1,82 @@
+/** Derives a form's schema and initial values from an entity's field definitions. All form values are text. */
+import { z } from 'zod';
+import {
+  defaultOf,
+  type Field,
+  type FieldMap,
+  inputFields,
+  type InputName,
+  type InputsOf,
+  mapFields,
+  type RecordOf,
+  valueSchema,
+  valueType,
+} from '../../shared/domain/fields.ts';
+import { durationText, listText, momentText, numbersText, numberText } from './texts.ts';
+import {
+  amount,
+  amounts,
+  blankAsNull,
+  type Decimal,
+  DENSITY,
+  duration,
+  GRAMS,
+  grams,
+  list,
+  localMoment,
+  MILLIMETRES,
+  MONEY,
+  WHOLE,
+} from './values.ts';
+
+/** Parses the text of each input field and validates it with the same rules as the command. */
+export function formSchema<F extends FieldMap>(fields: F, decimal: Decimal) {
+  const shape = mapFields(inputFields(fields), (field) => {
+    const { parser } = codecFor(field, decimal);
+    return valueType(field.schema).isNullable ? blankAsNull(parser) : parser;
+  });
+  return z.object(shape as { [K in InputName<F>]: z.ZodType<InputsOf<F>[K], string> });
+}
+
+/** The initial text of each input field: the record's values, or the defaults if `record` is null. */
+export function formValues<F extends FieldMap>(fields: F, decimal: Decimal, record: RecordOf<F> | null) {
+  return mapFields(inputFields(fields), (field, name) => {
+    const value: unknown = record === null ? defaultOf(field) : record[name];
+    return value === null || value === undefined ? '' : codecFor(field, decimal).format(value as never);
+  }) as Record<InputName<F>, string>;
+}
+
+/** Converts between text and a value that is not null. The value's type depends on the field. */
+type Codec = Readonly<{ parser: z.ZodType<unknown, string>; format: (value: never) => string }>;
+
+function codecFor(field: Field, decimal: Decimal): Codec {
+  const { scalar, isList } = valueType(field.schema);
+  if (scalar instanceof z.ZodNumber) return numberCodec(field, isList, decimal);
+  if (scalar instanceof z.ZodBoolean) return CHECKBOX;
+  const schema = valueSchema(field);
+  if (isList) return { parser: list(schema), format: listText };
+  return { parser: schema as z.ZodType<unknown, string>, format: String };
+}
+
+const CHECKBOX: Codec = {
+  parser: z.enum(['', 'yes']).transform((text) => text === 'yes'),
+  format: (checked: boolean) => (checked ? 'yes' : ''),
+};
+
+const DISPLAY_UNITS = { mg: GRAMS, um: MILLIMETRES, mgPerCm3: DENSITY, cents: MONEY };
+
+function numberCodec(field: Field, isList: boolean, decimal: Decimal): Codec {
+  const schema = valueSchema(field) as z.ZodType<number, number>;
+  if (field.unit === 'epochMs') return { parser: localMoment(schema), format: momentText };
+  if (field.unit === 'seconds') return { parser: duration(schema), format: durationText };
+  const unit = field.unit === undefined ? WHOLE : DISPLAY_UNITS[field.unit];
+  if (isList)
+    return {
+      parser: amounts(schema, unit, decimal),
+      format: (values: readonly number[]) => numbersText(values, decimal, unit.factor),
+    };
+  return {
+    parser: unit === GRAMS ? grams(schema, decimal) : amount(schema, unit, decimal),
+    format: (value: number) => numberText(value, decimal, unit.factor),
+  };
+}

@@ -1,0 +1,61 @@
+/**
+ * The entity registry. Records are immutable: a change replaces the whole record. Amounts are integers in the unit that
+ * ends the field's name. Times come from the leader's clock and are for display; the log index defines the order.
+ */
+import { z } from 'zod';
+import { managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
+import { filamentFields } from './filaments/schema.ts';
+import { jobFields } from './jobs/schema.ts';
+import { printerFields } from './printers/schema.ts';
+import { printFields } from './prints/schema.ts';
+import { Count } from './quantities.ts';
+import { spoolFields } from './spools/schema.ts';
+import type { Id } from './text.ts';
+
+/** The entities that users see, by table. `kind` names one in refusals; `idPrefix` starts generated ids (`J-0042`). */
+export const ENTITIES = {
+  filaments: { kind: 'filament', idPrefix: 'F', fields: filamentFields },
+  spools: { kind: 'spool', idPrefix: 'S', fields: spoolFields },
+  printers: { kind: 'printer', idPrefix: 'PR', fields: printerFields },
+  jobs: { kind: 'job', idPrefix: 'J', fields: jobFields },
+  prints: { kind: 'print', idPrefix: 'P', fields: printFields },
+} as const;
+
+export type EntityTable = keyof typeof ENTITIES;
+export const ENTITY_TABLES = Object.keys(ENTITIES) as readonly EntityTable[];
+
+const counterFields = { id: managed(z.string()), next: managed(Count) };
+/** The next number for the generated ids of one table. */
+export type Counter = RecordOf<typeof counterFields>;
+
+const demandFields = {
+  id: managed(z.string()),
+  material: managed(z.string()),
+  colour: managed(z.string().nullable()),
+  reservedMg: managed(Count),
+};
+/** The amount of a material, or of one colour of it, reserved for jobs that are not assigned to a spool. */
+export type Demand = RecordOf<typeof demandFields>;
+
+/** Adds the internal tables, which do not appear in exports, the REST API or the activity log. */
+const ALL_TABLES = { ...ENTITIES, counters: { fields: counterFields }, demands: { fields: demandFields } };
+
+export type TableName = keyof typeof ALL_TABLES;
+export const TABLES = Object.keys(ALL_TABLES) as readonly TableName[];
+
+type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];
+
+/** The record type of each table. */
+export type Entities = { readonly [T in TableName]: RecordOf<FieldsOf<T>> };
+
+/** The stored schema of each table, as a zod shape. */
+export const SHAPES = Object.fromEntries(
+  TABLES.map((table) => [table, storedShape(ALL_TABLES[table].fields)]),
+) as {
+  readonly [T in TableName]: StoredShape<FieldsOf<T>>;
+};
+
+/** A new version of a record, or its deletion (`entity: null`). */
+export type Change = {
+  [T in TableName]: Readonly<{ table: T; id: Id; entity: Entities[T] | null }>;
+}[TableName];

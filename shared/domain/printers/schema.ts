@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { input, managed, type RecordOf } from '../fields.ts';
+import { MaterialName } from '../filaments/schema.ts';
+import { Count, Length, Nozzle, Slots } from '../quantities.ts';
+import { line, Note, requiredLine, Tags, unique } from '../text.ts';
+
+export const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
+/** `plate` means that the build plate must be cleared before the next print. */
+export type PrinterState = (typeof PRINTER_STATES)[number];
+
+const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
+const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(unique);
+
+export const printerFields = {
+  /** Also serves as the printer's name. */
+  id: managed(z.string(), { csv: ['ID', 'name', 'printer', 'printer id', 'printer_id'] }),
+  maker: input(requiredLine(80), { csv: ['Maker', 'vendor', 'brand', 'company', 'manufacturer'] }),
+  model: input(requiredLine(80), { csv: ['Model'] }),
+  note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),
+  // The build volume; null if unknown.
+  widthMm: input(Length.nullable().default(null), { csv: ['Width (mm)', 'width', 'width_mm'] }),
+  depthMm: input(Length.nullable().default(null), { csv: ['Depth (mm)', 'depth', 'depth_mm'] }),
+  heightMm: input(Length.nullable().default(null), { csv: ['Height (mm)', 'height', 'height_mm'] }),
+  /** Nozzle diameters; empty if unknown. */
+  nozzlesUm: input(Nozzles.default([]), {
+    unit: 'um',
+    csv: ['Nozzles (mm)', 'nozzles', 'nozzle', 'nozzles_mm'],
+  }),
+  /** Number of spools the printer can hold. */
+  slots: input(Slots.default(1), { csv: ['Slots'] }),
+  plate: input(line(40).default(''), { csv: ['Plate'] }),
+  /** Allowed materials; an empty list allows all. */
+  materials: input(Materials.default([]), { csv: ['Materials'] }),
+  tags: input(Tags.default([]), { csv: ['Tags'] }),
+  group: input(line(40).default(''), { csv: ['Group'] }),
+
+  retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
+  state: managed(z.enum(PRINTER_STATES).default('ready'), { csv: ['State'], exportOnly: true }),
+  loaded: managed(z.array(z.string().nullable()).default([]), {
+    description: 'The spool in each slot. Trailing empty slots are omitted.',
+    derived: true,
+  }),
+  print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
+  /** Number of queued or running jobs assigned to this printer. */
+  openJobs: managed(Count.default(0), { derived: true, csv: ['Open jobs'], exportOnly: true }),
+  createdAt: managed(z.number(), { unit: 'epochMs', csv: ['Created (UTC)', 'created'], exportOnly: true }),
+};
+
+export type Printer = RecordOf<typeof printerFields>;

@@ -1,0 +1,26 @@
+import { z } from 'zod';
+import { managed, type RecordOf } from '../fields.ts';
+import { Count } from '../quantities.ts';
+
+export const printFields = {
+  id: managed(z.string()),
+  job: managed(z.string()),
+  printer: managed(z.string()),
+  /** The current spool, or the last one if the print has ended. */
+  spool: managed(z.string()),
+  /** Still reserved on `spool`, or the amount that was when the print ended. Null means the job's weight. */
+  plannedMg: managed(Count.nullable().default(null), { derived: true }),
+  /** Spools that were replaced during the print, with the amount used from each. */
+  earlier: managed(z.array(z.strictObject({ spool: z.string(), usedMg: Count }).readonly()).default([])),
+  startedAt: managed(z.number(), { unit: 'epochMs' }),
+  endedAt: managed(z.number().nullable().default(null), { unit: 'epochMs' }),
+  outcome: managed(z.enum(['running', 'done', 'failed', 'cancelled']).default('running')),
+  /** Total deducted from all its spools so far. */
+  usedMg: managed(Count.default(0)),
+  // The operator and workstation that started the print; empty if unknown.
+  operator: managed(z.string().default('')),
+  workstation: managed(z.string().default('')),
+};
+
+/** One attempt to print one copy of a job. */
+export type Print = RecordOf<typeof printFields>;

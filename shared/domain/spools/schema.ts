@@ -1,0 +1,63 @@
+import { z } from 'zod';
+import { input, managed, omitFields, type RecordOf } from '../fields.ts';
+import { Count, Mg, Moment, PositiveMg, Price } from '../quantities.ts';
+import { line, Note } from '../text.ts';
+
+export const spoolFields = {
+  id: managed(z.string(), { csv: ['ID', 'spool', 'spool id', 'spool_id'] }),
+  filament: managed(z.string(), { csv: ['Filament', 'filament id', 'filament_id', 'product'] }),
+  totalMg: input(PositiveMg, {
+    unit: 'mg',
+    csv: ['Total (g)', 'total', 'total_g', 'initial_weight', 'total_weight_in_grams'],
+  }),
+  /** Commands clamp this to `totalMg`. */
+  remainingMg: input(Mg, {
+    unit: 'mg',
+    csv: ['Remaining (g)', 'remaining', 'remaining_g', 'remaining_weight', 'left_g'],
+  }),
+  printer: managed(z.string().nullable().default(null), { csv: ['Printer', 'printer id', 'printer_id'] }),
+  /** Starts at 1. Null exactly when `printer` is null. */
+  slot: managed(Count.nullable().default(null), { csv: ['Slot'] }),
+  location: input(line(80).default(''), { csv: ['Location', 'place', 'shelf'] }),
+  lot: input(line(80).default(''), { csv: ['Lot', 'lot_nr', 'lot number', 'batch'] }),
+  /** Overrides the filament's value. */
+  emptyReelMg: input(Mg.nullable().default(null), {
+    unit: 'mg',
+    csv: ['Empty reel (g)', 'spool weight', 'spool_weight', 'empty_reel_g'],
+  }),
+  priceCents: input(Price.nullable().default(null), { unit: 'cents', csv: ['Price'] }),
+  openedAt: input(Moment.nullable().default(null), {
+    unit: 'epochMs',
+    csv: ['Opened (UTC)', 'opened', 'opened_at', 'first_used'],
+  }),
+  driedAt: input(Moment.nullable().default(null), {
+    unit: 'epochMs',
+    csv: ['Dried (UTC)', 'dried', 'dried_at'],
+  }),
+  note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),
+
+  /** Used up, sold or thrown away. */
+  retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
+  reservedMg: managed(Count.default(0), {
+    description: 'Reserved for jobs assigned to this spool and for prints running from it.',
+    unit: 'mg',
+    derived: true,
+    csv: ['Reserved (g)', 'reserved'],
+    exportOnly: true,
+  }),
+  printingMg: managed(Count.default(0), {
+    description: 'The part of reservedMg that is being printed.',
+    derived: true,
+  }),
+  createdAt: managed(z.number(), {
+    unit: 'epochMs',
+    csv: ['Created (UTC)', 'created', 'registered'],
+    exportOnly: true,
+  }),
+};
+
+/** One physical reel of a filament, either in a printer's slot or at `location`. */
+export type Spool = RecordOf<typeof spoolFields>;
+
+/** The total is fixed; `spool.weigh` and `spool.move` change the other two. */
+export const editableSpoolFields = omitFields(spoolFields, 'totalMg', 'remainingMg', 'location');
