@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Activity, Job } from '../../shared/domain/model.ts';
 import { drain } from '../../shared/domain/steps.ts';
-import { fresh } from '../../shared/domain/versions.ts';
+import { fresh } from '../../shared/domain/testing/records.ts';
 import { SegmentedArchive } from './archives.ts';
 import { Digest } from './digest.ts';
 import { StateError } from './errors.ts';

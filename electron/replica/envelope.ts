@@ -4,8 +4,13 @@
  */
 import { z } from 'zod';
 import type { Answer } from '../../shared/domain/answers.ts';
-import { batchOf, type CommandInput, type SingleCommand } from '../../shared/domain/commands.ts';
-import { compiled, CompiledCommand, CompiledSingle } from '../../shared/domain/compiled.ts';
+import {
+  batchOf,
+  type CommandInput,
+  CommandSchema,
+  type SingleCommand,
+  SingleSchema,
+} from '../../shared/domain/commands.ts';
 import { lean } from '../../shared/domain/lean.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
@@ -19,11 +24,8 @@ export const Operator = z.string().max(80);
 /** Opens a session for one boot of one node and ends that node's earlier ones. */
 const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64), session: SessionId });
 
-/**
- * What a session may ask of the state machine: a change of the records, or of who belongs. The latter are rare: lazy, so that
- * they are not compiled with the envelope, which every start waits for.
- */
-export const LogCommand = z.union([CompiledCommand, z.lazy(() => RosterCommand)]);
+/** A change to the shop's records or to its membership. */
+export const LogCommand = z.union([CommandSchema, RosterCommand]);
 export type LogCommand = z.output<typeof LogCommand>;
 /** The same as it may be asked for, before defaults. */
 export type LogInput = CommandInput | RosterCommand;
@@ -65,7 +67,6 @@ const stamps = {
   age: z.number().nonnegative(),
 };
 const Envelope = z.object({ ...stamps, body: Body });
-const compiledEnvelope = compiled(Envelope);
 export type Envelope = z.output<typeof Envelope>;
 
 /** The envelope of a batch before its commands are read, and the batch afterwards. */
@@ -107,7 +108,7 @@ export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envel
   const commands: SingleCommand[] = [];
   for (const each of unread.body.command.commands) {
     yield;
-    const parsed = CompiledSingle.safeParse(each);
+    const parsed = SingleSchema.safeParse(each);
     if (!parsed.success) return null;
     commands.push(parsed.data);
   }
@@ -117,7 +118,7 @@ export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envel
 
 function envelopeOf(value: unknown): Envelope | null {
   refuseNewer(value);
-  const parsed = compiledEnvelope().safeParse(value);
+  const parsed = Envelope.safeParse(value);
   return parsed.success ? parsed.data : null;
 }
 

@@ -4,8 +4,8 @@
  * should be all the same: its schema knows.
  */
 import { z } from 'zod';
+import { SHAPES } from '../../shared/domain/entities.ts';
 import { TABLES, type TableName } from '../../shared/domain/model.ts';
-import { SHAPES } from '../../shared/domain/shapes.ts';
 import type { WrittenKey } from './keys.ts';
 
 /** A condition that is not known here is not passed over. */

@@ -4,6 +4,7 @@
  * version understands them.
  */
 import { z } from 'zod';
+import { SHAPES } from '../../shared/domain/entities.ts';
 import {
   type ArchiveName,
   ARCHIVES,
@@ -12,7 +13,6 @@ import {
   TABLES,
   type TableName,
 } from '../../shared/domain/model.ts';
-import { SHAPES } from '../../shared/domain/shapes.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import { Roster } from '../membership/roster/types.ts';
 import type { FrozenArchive } from './archives.ts';

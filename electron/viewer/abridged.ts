@@ -3,8 +3,7 @@
  * keeps all that is wrong: for 100,000 of them that takes seconds, and overflows the stack.
  */
 import { type Fields, isFields } from '../../shared/contract/fields.ts';
-import { MAX_BATCH } from '../../shared/domain/commands.ts';
-import { CompiledSingle } from '../../shared/domain/compiled.ts';
+import { MAX_BATCH, SingleSchema } from '../../shared/domain/commands.ts';
 
 /** No list in a command that does one thing may be longer. */
 export const LONGEST_LIST = 200;
@@ -24,7 +23,7 @@ export function abridged(command: unknown): unknown {
   const commands: unknown[] = [];
   for (const each of command.commands.slice(0, MAX_BATCH + 1)) {
     commands.push(withShortLists(each));
-    if (!CompiledSingle.safeParse(commands.at(-1)).success) break;
+    if (!SingleSchema.safeParse(commands.at(-1)).success) break;
   }
   // An object stays one.
   return { ...(withShortLists(command) as Fields), commands };

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { fresh } from '../../shared/domain/testing/records.ts';
 import { SegmentedArchive } from '../replica/archives.ts';
 import { Digest } from '../replica/digest.ts';
 import { MemoryArchive } from '../../shared/domain/archive.ts';
 import type { Archive, Job } from '../../shared/domain/model.ts';
 import { Tables } from '../../shared/domain/tables.ts';
-import { fresh } from '../../shared/domain/versions.ts';
 import { searchJobs } from './search.ts';
 
 const DAY = 86_400_000;

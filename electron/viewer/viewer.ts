@@ -4,12 +4,12 @@
  * both speak through this.
  */
 import { z } from 'zod';
+import { CommandSchema } from '../../shared/domain/commands.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
 import type { Failure, Push, Reply, RequestName, Results } from '../../shared/contract/protocol.ts';
 import { MAX_CHANGE_BYTES } from '../../shared/contract/limits.ts';
-import { compiled, CompiledCommand } from '../../shared/domain/compiled.ts';
 import { batchBytes } from '../../shared/transfer/file.ts';
 import { abridged } from './abridged.ts';
 import { describe } from './describe.ts';
@@ -49,11 +49,10 @@ const MAX_PLANS = 2;
 /** Requests that are answered in time and in turn. */
 type Answered = Exclude<RequestName, 'hello' | 'subscribe'>;
 
-const compiledEnvelope = compiled(Envelope);
-/** What programs ask for thousands of times a second. */
-const COMPILED: Partial<Record<Answered, () => z.ZodType>> = {
-  execute: compiled(Requests.execute.extend({ command: z.preprocess(abridged, CompiledCommand) })),
-  read: compiled(Requests.read),
+/** The request schemas. Oversized commands are truncated first, so that rejecting them is cheap. */
+const BoundedRequests = {
+  ...Requests,
+  execute: Requests.execute.extend({ command: z.preprocess(abridged, CommandSchema) }),
 };
 
 /** The id of replies to messages in which none can be read. */
@@ -142,14 +141,14 @@ export function createViewer(workstation: Workstation, build: string, port: View
     },
   };
   const take = (id: number, request: Answered, params: unknown) => {
-    const parsed = (COMPILED[request]?.() ?? Requests[request]).safeParse(params);
+    const parsed = BoundedRequests[request].safeParse(params);
     // Each request with its own parameters, as the table says; the compiler cannot see that across a union.
     if (parsed.success) (answer[request] as (id: number, params: unknown) => void)(id, parsed.data);
     else fail(id, 'badRequest', describe(parsed.error));
   };
 
   const read = (message: unknown) => {
-    const envelope = compiledEnvelope().safeParse(message);
+    const envelope = Envelope.safeParse(message);
     if (!envelope.success) {
       fail(idOf(message), 'badRequest', describe(envelope.error));
       return;

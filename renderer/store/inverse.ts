@@ -7,9 +7,9 @@
 import { type ActivityChange, field, leftAs, same } from '../../shared/domain/activity.ts';
 import type { Refusal } from '../../shared/domain/answers.ts';
 import { Commands, type CommandType, MAX_BATCH, type SingleInput } from '../../shared/domain/commands.ts';
+import { ENTITIES } from '../../shared/domain/entities.ts';
 import type { Activity, Shop } from '../../shared/domain/model.ts';
 import { isOfPrints } from '../../shared/domain/rewind.ts';
-import { KINDS } from '../../shared/domain/rule.ts';
 import { isUndoable } from '../../shared/domain/undo.ts';
 import { perObject } from '../view/memo.ts';
 
@@ -150,7 +150,7 @@ function commandsFor({ id, action, changes }: Activity, now: Rewound): readonly 
       (change.table === 'jobs' && change.before === null && now.isPrinting(change.id)),
   );
   if (changed !== undefined)
-    return { code: 'changedSince', params: { kind: KINDS[changed.table], id: changed.id } };
+    return { code: 'changedSince', params: { kind: ENTITIES[changed.table].kind, id: changed.id } };
   const commands: SingleInput[] = [];
   for (const change of [...changes].sort((one, other) => TURN[one.table] - TURN[other.table])) {
     // A new spool may have brought its filament along, which others are of by now: that stays.
@@ -173,10 +173,11 @@ function inverse(change: ActivityChange, now: Rewound): readonly SingleInput[] |
   const { table, id, before } = change;
   if (table === 'prints') return null;
   if (table === 'jobs') return before === null ? [{ type: 'job.cancel', id }] : jobEdited(id, before);
-  if (before === null) return [{ type: `${KINDS[table]}.retire`, id }];
+  if (before === null) return [{ type: `${ENTITIES[table].kind}.retire`, id }];
   const { retired, ...fields } = before;
-  if (retired === true) return [{ type: `${KINDS[table]}.retire`, id }];
-  const restored: readonly SingleInput[] = retired === false ? [{ type: `${KINDS[table]}.restore`, id }] : [];
+  if (retired === true) return [{ type: `${ENTITIES[table].kind}.retire`, id }];
+  const restored: readonly SingleInput[] =
+    retired === false ? [{ type: `${ENTITIES[table].kind}.restore`, id }] : [];
   const edited =
     table === 'filaments'
       ? wordsOf('filament.edit', id, fields)

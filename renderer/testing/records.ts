@@ -1,7 +1,7 @@
 /** Records and health for tests that name only what they are about. */
 import type { Health, Member } from '../../shared/contract/health.ts';
 import type { Filament, Job, Print, Printer, Spool } from '../../shared/domain/model.ts';
-import { fresh } from '../../shared/domain/versions.ts';
+import { fresh } from '../../shared/domain/testing/records.ts';
 
 export function aPrinter(fields: Partial<Printer> = {}): Printer {
   const rest = { maker: 'Prusa', model: 'MK4S', note: '', print: null, openJobs: 0, retired: false };

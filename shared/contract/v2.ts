@@ -3,8 +3,8 @@
  * the unit in the field's name; times are epoch milliseconds.
  */
 import { z } from 'zod';
+import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
-import { SHAPES } from '../domain/shapes.ts';
 
 const text = z.string();
 const whole = z.int();
@@ -16,14 +16,13 @@ export const Printer = z.object(SHAPES.printers).meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
 
-export const TOLD_TABLES = ['filaments', 'spools', 'printers', 'jobs', 'prints'] as const;
 const fields = z.record(text, z.unknown()).nullable();
 export const Activity = z
   .object({
     ...{ id: text, at: time, operator: text, workstation: text, action: text, note: text },
     undoes: text.nullable(),
     changes: z
-      .array(z.object({ table: z.enum(TOLD_TABLES), id: text, before: fields, after: fields }))
+      .array(z.object({ table: z.enum(ENTITY_TABLES), id: text, before: fields, after: fields }))
       .readonly(),
   })
   .meta({ id: 'Activity' }) satisfies z.ZodType<model.Activity>;

@@ -1,27 +1,19 @@
 /** What a command changed, told so that people can read it and take it back: fields before and after. */
 import type { Draft } from './draft.ts';
-import type { TableName } from './model.ts';
+import { ENTITIES, type EntityTable } from './entities.ts';
+import type { FieldMap } from './fields.ts';
+import type { ActivityChange } from './model.ts';
 import type { Id } from './text.ts';
 
-export type Told = Exclude<TableName, 'counters' | 'demands'>;
+export type { ActivityChange };
+export type Told = EntityTable;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** One record's part: `before` is null where it was made, `after` where it left the tables. */
-export type ActivityChange = Readonly<{
-  table: Told;
-  id: Id;
-  before: Fields | null;
-  after: Fields | null;
-}>;
-
-/** Kept up from other records: to tell them would tell the same thing twice. */
-export const DERIVED: { readonly [T in Told]: ReadonlySet<string> } = {
-  filaments: new Set(['spools']),
-  spools: new Set(['reservedMg', 'printingMg']),
-  printers: new Set(['loaded', 'openJobs', 'print']),
-  jobs: new Set(['print', 'running']),
-  prints: new Set(['plannedMg']),
-};
+/** Whether a field follows from other records. Logging it would report the same change twice. */
+function isDerived(table: Told, name: string): boolean {
+  const fields: FieldMap = ENTITIES[table].fields;
+  return fields[name]?.derived === true;
+}
 
 /** What the command under way changed. */
 export function told(draft: Draft): readonly ActivityChange[] {
@@ -37,7 +29,7 @@ export function told(draft: Draft): readonly ActivityChange[] {
 }
 
 const withoutDerived = (table: Told, entity: object): Fields =>
-  Object.fromEntries(Object.entries(entity).filter(([name]) => !DERIVED[table].has(name)));
+  Object.fromEntries(Object.entries(entity).filter(([name]) => !isDerived(table, name)));
 
 /** The values that a change left behind: the changed fields, or all fields of a new record. */
 export function leftAs({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
@@ -52,7 +44,7 @@ export function difference(table: Told, id: Id, before: object, after: object): 
   for (const name in after) {
     const earlier = field(before, name);
     const now = (after as Fields)[name];
-    if (earlier === now || DERIVED[table].has(name) || same(earlier, now)) continue;
+    if (earlier === now || isDerived(table, name) || same(earlier, now)) continue;
     was[name] = earlier;
     is[name] = now;
     differs = true;

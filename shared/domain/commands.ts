@@ -1,45 +1,62 @@
-/** What users can ask for, as schemas: a shape error is answered before the log. */
+/** The command registry, and the types and schemas derived from it. */
 import { z } from 'zod';
-import type { product } from './commands/filament.ts';
-import { filament } from './commands/filament.ts';
-import { job } from './commands/job.ts';
-import { printer } from './commands/printer.ts';
-import { spool } from './commands/spool.ts';
-import { Id } from './text.ts';
+import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments.ts';
+import { createJob, editJob, holdJob, repeatJob } from './jobs.ts';
+import {
+  clearPrinter,
+  createPrinter,
+  editPrinter,
+  maintainPrinter,
+  restorePrinter,
+  retirePrinter,
+} from './printers.ts';
+import { cancelJob, changeSpool, failJob, finishJob } from './prints.ts';
+import { startJob } from './starts.ts';
+import { moveJob } from './queue.ts';
+import { createSpool, editSpool, moveSpool, restoreSpool, retireSpool, weighSpool } from './spools.ts';
+import { undoActivity } from './undo.ts';
 
 export { MAX_MG } from './quantities.ts';
-export { MaterialName } from './commands/filament.ts';
 
-export const Commands = {
-  'filament.create': filament.create,
-  'filament.edit': filament.edit,
-  'filament.retire': z.object({ id: Id }),
-  'filament.restore': z.object({ id: Id }),
-  'spool.create': spool.create,
-  'spool.edit': spool.edit,
-  'spool.weigh': spool.weigh,
-  'spool.move': spool.move,
-  'spool.retire': z.object({ id: Id }),
-  'spool.restore': z.object({ id: Id }),
-  'printer.create': printer.create,
-  'printer.edit': printer.edit,
-  'printer.clear': z.object({ id: Id }),
-  'printer.maintain': printer.maintain,
-  'printer.retire': z.object({ id: Id }),
-  'printer.restore': z.object({ id: Id }),
-  'job.create': job.create,
-  'job.repeat': job.repeat,
-  'job.edit': job.edit,
-  'job.move': job.move,
-  'job.hold': job.hold,
-  'job.start': job.start,
-  'job.changeSpool': job.changeSpool,
-  'job.finish': job.finish,
-  'job.fail': job.fail,
-  'job.cancel': job.cancel,
-  /** Takes back what an activity changed, with the checks that the change itself would meet. */
-  'activity.undo': z.object({ id: Id }),
+/** Every command by type. Each is declared with `command(schema, handler)` in its feature's module. */
+export const COMMANDS = {
+  'filament.create': createFilament,
+  'filament.edit': editFilament,
+  'filament.retire': retireFilament,
+  'filament.restore': restoreFilament,
+  'spool.create': createSpool,
+  'spool.edit': editSpool,
+  'spool.weigh': weighSpool,
+  'spool.move': moveSpool,
+  'spool.retire': retireSpool,
+  'spool.restore': restoreSpool,
+  'printer.create': createPrinter,
+  'printer.edit': editPrinter,
+  'printer.clear': clearPrinter,
+  'printer.maintain': maintainPrinter,
+  'printer.retire': retirePrinter,
+  'printer.restore': restorePrinter,
+  'job.create': createJob,
+  'job.repeat': repeatJob,
+  'job.edit': editJob,
+  'job.move': moveJob,
+  'job.hold': holdJob,
+  'job.start': startJob,
+  'job.changeSpool': changeSpool,
+  'job.finish': finishJob,
+  'job.fail': failJob,
+  'job.cancel': cancelJob,
+  'activity.undo': undoActivity,
 } as const;
+
+export type CommandType = keyof typeof COMMANDS;
+
+/** The body schema of each command. */
+export const Commands = Object.fromEntries(
+  Object.entries(COMMANDS).map(([type, { schema }]) => [type, schema]),
+) as {
+  readonly [T in CommandType]: (typeof COMMANDS)[T]['schema'];
+};
 
 /** All of one import, or nothing of it: what an entry of the log, and a slice of the event loop, can take. */
 export const MAX_BATCH = 1_000;
@@ -48,7 +65,6 @@ export const MAX_MADE = 2_000;
 /** These look at all jobs, or at what was done: a thousand of them would hold everybody up. */
 const ALONE: ReadonlySet<string> = new Set(['job.move', 'job.repeat', 'activity.undo']);
 
-export type CommandType = keyof typeof Commands;
 export type CommandBody<T extends CommandType> = z.output<(typeof Commands)[T]>;
 /** A checked command that does one thing. */
 export type SingleCommand = { [T in CommandType]: Readonly<{ type: T } & CommandBody<T>> }[CommandType];
@@ -62,10 +78,9 @@ export type Batch = Readonly<{ type: 'batch'; commands: readonly SingleCommand[]
 export type Command = SingleCommand | Batch;
 /** A command as somebody may send it. */
 export type CommandInput = SingleInput | Readonly<{ type: 'batch'; commands: readonly SingleInput[] }>;
-export type Product = z.output<typeof product>;
 
 /** The schema of each command that does one thing, with its `type`. */
-export const OPTIONS = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
+const OPTIONS = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
 
 /**
  * A command that does one thing, told apart by `type`. Unknown fields are dropped. (Made in a loop, which the compiler cannot

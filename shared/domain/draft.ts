@@ -1,18 +1,10 @@
 /** What one command is about to change: reads see what it has put so far. */
+import { ENTITIES, type EntityTable } from './entities.ts';
 import { FreeGrams } from './free-grams.ts';
 import type { Archived, ArchiveName, Change, Entities, Filing, Job, State, TableName } from './model.ts';
 import { TABLES } from './model.ts';
 import { productKey, Products } from './products.ts';
 import type { Id } from './text.ts';
-
-const PREFIX = {
-  filaments: 'F',
-  spools: 'S',
-  printers: 'PR',
-  jobs: 'J',
-  prints: 'P',
-} as const;
-type Numbered = keyof typeof PREFIX;
 
 /** A record that a command changed: as it was before, if there was one, and as it is now. */
 export type Touched = {
@@ -97,7 +89,7 @@ export class Draft {
   }
 
   /** Whether an id was ever given away: no record takes one again. */
-  isTaken(table: Numbered, id: Id): boolean {
+  isTaken(table: EntityTable, id: Id): boolean {
     if (this.get(table, id) !== undefined) return true;
     return (table === 'jobs' || table === 'prints') && this.#state.archive[table].has(id);
   }
@@ -182,7 +174,8 @@ export class Draft {
   }
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
-    this.#change({ table, id: entity.id, entity } as Change);
+    const record: Entities[TableName] = entity;
+    this.#change({ table, id: record.id, entity: record } as Change);
   }
 
   remove(table: TableName, id: Id): void {
@@ -228,7 +221,7 @@ export class Draft {
   }
 
   /** The next free generated id of a table, such as `J-0042`. */
-  newId(table: Numbered): Id {
+  newId(table: EntityTable): Id {
     let next = this.get('counters', table)?.next ?? 1;
     let id = generated(table, next);
     while (this.isTaken(table, id)) id = generated(table, ++next);
@@ -254,6 +247,6 @@ export class Draft {
 
 const inOrderOfTables = (one: Put, other: Put) => TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
-function generated(table: Numbered, number: number): Id {
-  return `${PREFIX[table]}-${String(number).padStart(4, '0')}`;
+function generated(table: EntityTable, number: number): Id {
+  return `${ENTITIES[table].idPrefix}-${String(number).padStart(4, '0')}`;
 }

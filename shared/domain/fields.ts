@@ -73,13 +73,7 @@ export function omitFields<F extends FieldMap, K extends keyof F>(fields: F, ...
   return Object.fromEntries(kept) as Omit<F, K>;
 }
 
-/** The names of the fields that match, in the order of the fields. */
-export function fieldNames<F extends FieldMap>(
-  fields: F,
-  matches: (field: Field) => boolean,
-): (keyof F & string)[] {
-  return Object.entries(fields).flatMap(([name, field]) => (matches(field) ? [name] : []));
-}
+export const fieldNames = <F extends FieldMap>(fields: F) => Object.keys(fields) as (keyof F & string)[];
 
 /** The field's default, or undefined if it has none. */
 export function defaultOf({ schema }: Field): unknown {

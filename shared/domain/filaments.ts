@@ -1,10 +1,13 @@
 /** Rules of products: what one can buy. */
-import type { Product } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { createSchema, editSchema, newRecord } from './fields.ts';
+import { editableFilamentFields, filamentFields, type Product } from './filaments/schema.ts';
 import type { Filament } from './model.ts';
 import { productKey } from './products.ts';
 import {
   accept,
+  ById,
+  command,
   duplicateId,
   edit,
   inUse,
@@ -12,7 +15,6 @@ import {
   notRetired,
   refuse,
   retired,
-  type Rule,
 } from './rule.ts';
 import type { Id } from './text.ts';
 
@@ -26,8 +28,7 @@ function equalProduct(
 }
 
 function create(draft: Draft, id: Id, product: Product, at: number): Filament {
-  // What is spread comes last: V8 gives each object that begins with a spread and then grows a hidden class of its own.
-  const filament = { id, spools: 0, retired: false, createdAt: at, ...product };
+  const filament = newRecord(filamentFields, { ...product, id, createdAt: at });
   draft.put('filaments', filament);
   return filament;
 }
@@ -37,14 +38,14 @@ export function findOrCreate(draft: Draft, product: Product, at: number): Filame
   return equalProduct(draft, product) ?? create(draft, draft.newId('filaments'), product, at);
 }
 
-export const createFilament: Rule<'filament.create'> = (draft, { id, ...product }, { at }) => {
+export const createFilament = command(createSchema(filamentFields), (draft, { id, ...product }, { at }) => {
   if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
   const equal = equalProduct(draft, product);
   if (equal) return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
   return accept(create(draft, id ?? draft.newId('filaments'), product, at).id);
-};
+});
 
-export const editFilament: Rule<'filament.edit'> = (draft, { id, ...fields }) => {
+export const editFilament = command(editSchema(editableFilamentFields), (draft, { id, ...fields }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   const { maker = filament.maker, colour = filament.colour } = fields;
@@ -52,18 +53,18 @@ export const editFilament: Rule<'filament.edit'> = (draft, { id, ...fields }) =>
   if (equal !== undefined && equal.id !== id)
     return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
   return edit(draft, 'filaments', id, fields);
-};
+});
 
-export const retireFilament: Rule<'filament.retire'> = (draft, { id }) => {
+export const retireFilament = command(ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (filament.retired) return retired('filaments', id);
   if (filament.spools > 0) return inUse('filaments', id, 'spools');
   draft.put('filaments', { ...filament, retired: true });
   return accept(id);
-};
+});
 
-export const restoreFilament: Rule<'filament.restore'> = (draft, { id }) => {
+export const restoreFilament = command(ById, (draft, { id }) => {
   const filament = draft.get('filaments', id);
   if (filament === undefined) return notFound('filaments', id);
   if (!filament.retired) return notRetired('filaments', id);
@@ -71,4 +72,4 @@ export const restoreFilament: Rule<'filament.restore'> = (draft, { id }) => {
   if (equal) return refuse({ code: 'duplicateProduct', params: { id: equal.id } });
   draft.put('filaments', { ...filament, retired: false });
   return accept(id);
-};
+});

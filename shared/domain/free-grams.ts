@@ -1,6 +1,8 @@
 /** Free grams by material and colour, so that a promise has not to look at every spool. */
+import type { Change, Entities, TableName } from './entities.ts';
+import type { Filament } from './filaments/schema.ts';
 import { lowerCase } from './letter-case.ts';
-import type { Change, Entities, Filament, Spool, TableName } from './model.ts';
+import type { Spool } from './spools/schema.ts';
 import type { Id } from './text.ts';
 
 /** One material in one colour, whatever its letter case, or the material in any (`null`). */

@@ -3,27 +3,29 @@
  * Done with the last copy; Cancelled from either. Copies that wait are promised their grams (`promises.ts`); how a copy
  * is printed is told in `starts.ts` and `prints.ts`.
  */
+import { z } from 'zod';
 import type { Answer, Meta } from './answers.ts';
-import type { CommandBody } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { createSchema, editSchema, fieldNames, type InputsOf, inputsOf, newRecord } from './fields.ts';
+import { jobFields } from './jobs/schema.ts';
 import type { Job, JobStatus } from './model.ts';
 import { isSameSource, promise, promisedMg, promiseMore, waiting } from './promises.ts';
-import { accept, duplicateId, edit, notFound, refuse, retired, type Rule } from './rule.ts';
+import { Copies } from './quantities.ts';
+import { accept, ById, command, duplicateId, edit, notFound, refuse, retired } from './rule.ts';
 import { same } from './activity.ts';
-import type { Id } from './text.ts';
-import { fresh } from './versions.ts';
+import { Id } from './text.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
 /** Of several in one entry each has its own, in their order: more than there can be of them (`MAX_BATCH`). */
 const RANKS_AN_ENTRY = 1_024;
 
-type Order = Omit<CommandBody<'job.create'>, 'id'>;
+type Order = InputsOf<typeof jobFields>;
 
-export const createJob: Rule<'job.create'> = (draft, { id, ...order }, meta) => {
+export const createJob = command(createSchema(jobFields), (draft, { id, ...order }, meta) => {
   if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
   return placeOrder(draft, id, order, meta);
-};
+});
 
 function placeOrder(
   draft: Draft,
@@ -33,13 +35,10 @@ function placeOrder(
 ): Answer {
   const unfit = namesUnfit(draft, order);
   if (unfit !== null) return unfit;
-  const job = fresh('jobs', {
+  const job = newRecord(jobFields, {
     ...order,
     id: '',
-    status: 'Queued',
-    print: null,
     createdAt: at,
-    completedAt: null,
     orderDueAt: order.dueAt,
     rank: FIRST_RANK + index + position / RANKS_AN_ENTRY,
   });
@@ -71,55 +70,51 @@ export function countOn(draft: Draft, printer: Id | null, by: 1 | -1): void {
 }
 
 /** An old job's spool may be empty or gone: then one like it will do. */
-export const repeatJob: Rule<'job.repeat'> = (draft, { id, job: old, copies }, meta) => {
-  if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-  const job = draft.get('jobs', old) ?? draft.filed('jobs', old);
-  if (job === undefined) return notFound('jobs', old);
-  const order = { ...job, copies: copies ?? job.copies, dueAt: null };
-  const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
-  const filament = spool && draft.get('filaments', spool.filament);
-  const lasts =
-    spool && !spool.retired && spool.remainingMg - spool.reservedMg >= order.copies * job.weightMg;
-  const fromSpool =
-    filament === undefined || lasts
-      ? {}
-      : { spool: null, material: filament.material, colour: filament.colour };
-  const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
-  return placeOrder(
-    draft,
-    id,
-    { ...orderOf({ ...order, ...fromSpool }), printer: printer && !printer.retired ? printer.id : null },
-    meta,
-  );
-};
+export const repeatJob = command(
+  z.object({ id: Id.optional(), job: Id, copies: Copies.optional() }),
+  (draft, { id, job: old, copies }, meta) => {
+    if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+    const job = draft.get('jobs', old) ?? draft.filed('jobs', old);
+    if (job === undefined) return notFound('jobs', old);
+    const order = { ...job, copies: copies ?? job.copies, dueAt: null };
+    const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
+    const filament = spool && draft.get('filaments', spool.filament);
+    const lasts =
+      spool && !spool.retired && spool.remainingMg - spool.reservedMg >= order.copies * job.weightMg;
+    const fromSpool =
+      filament === undefined || lasts
+        ? {}
+        : { spool: null, material: filament.material, colour: filament.colour };
+    const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+    return placeOrder(
+      draft,
+      id,
+      {
+        ...inputsOf(jobFields, { ...order, ...fromSpool }),
+        printer: printer && !printer.retired ? printer.id : null,
+      },
+      meta,
+    );
+  },
+);
 
-/** What was ordered, without what became of it. */
-function orderOf(job: Job): Order {
-  const { printer, spool, file, weightMg, note, copies, priority, dueAt, estimateSeconds, customer } = job;
-  const { material, colour, nozzleUm, plate, widthMm, depthMm, heightMm, tags } = job;
-  return {
-    ...{ printer, spool, file, weightMg, note, copies, priority, dueAt, estimateSeconds, customer },
-    ...{ material, colour, nozzleUm, plate, widthMm, depthMm, heightMm, tags: [...tags] },
-  };
-}
+/** The fields that an edit would change. */
+const changedBy = (fields: Partial<Job>, job: Job) =>
+  fieldNames(jobFields).filter((name) => fields[name] !== undefined && !same(fields[name], job[name]));
 
-/** What a running copy was started for: it stays as it is until that is over. */
-const SUBSTANCE = [
-  ...(['printer', 'spool', 'weightMg', 'material', 'colour', 'nozzleUm', 'plate'] as const),
-  ...(['widthMm', 'depthMm', 'heightMm', 'tags'] as const),
-];
-
-export const editJob: Rule<'job.edit'> = (draft, { id, ...fields }, meta) => {
+export const editJob = command(editSchema(jobFields), (draft, { id, ...fields }, meta) => {
   const job = draft.get('jobs', id);
   if (job === undefined) return editFiled(draft, id, fields);
-  const changed = (name: keyof typeof fields) => fields[name] !== undefined && !same(fields[name], job[name]);
-  const substance = SUBSTANCE.find(changed) ?? (changed('copies') ? 'copies' : undefined);
-  if (substance === undefined) return edit(draft, 'jobs', id, withOrder(job, fields));
+  const changed = changedBy(fields, job);
+  const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
+  const needsOpenJob =
+    requirement !== undefined || changed.some((name) => jobFields[name].lockedWhen === 'finished');
+  if (!needsOpenJob) return edit(draft, 'jobs', id, withOrder(job, fields));
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
-  if (substance !== 'copies' && job.running > 0)
-    return refuse({ code: 'running', params: { job: id, field: substance } });
+  if (requirement !== undefined && job.running > 0)
+    return refuse({ code: 'running', params: { job: id, field: requirement } });
   return remake(draft, job, { ...job, ...given(withOrder(job, fields)) }, meta);
-};
+});
 
 /** A new due date puts a job where that belongs. */
 function withOrder(job: Job, fields: Partial<Job>): Partial<Job> {
@@ -158,20 +153,19 @@ function remake(draft: Draft, job: Job, wanted: Job, { at }: Meta): Answer {
 function editFiled(draft: Draft, id: Id, fields: Partial<Job>): Answer {
   const job = draft.filed('jobs', id);
   if (job === undefined) return notFound('jobs', id);
-  const { file = job.file, note = job.note, customer = job.customer, ...others } = fields;
-  const changes = Object.entries(given(others)).some(([name, value]) => !same(value, job[name as keyof Job]));
-  if (changes) return refuse({ code: 'over', params: { job: id } });
-  const entity = { ...job, file, note, customer };
-  if (file !== job.file || note !== job.note || customer !== job.customer) draft.refile(job, entity);
+  const changed = changedBy(fields, job);
+  if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
+    return refuse({ code: 'over', params: { job: id } });
+  if (changed.length > 0) draft.refile(job, { ...job, ...given(fields) });
   return accept(id);
 }
 
-export const holdJob: Rule<'job.hold'> = (draft, { id, held }) => {
+export const holdJob = command(ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
   const job = draft.get('jobs', id) ?? draft.filed('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
   return edit(draft, 'jobs', id, { held });
-};
+});
 
 /** The job, or why it cannot become `to` from where it is. */
 export function openJob(draft: Draft, id: Id, from: readonly JobStatus[], to: JobStatus): Job | Answer {

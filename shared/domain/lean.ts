@@ -1,8 +1,8 @@
 /** Commands as they travel and are kept: without what a command means anyway where it does not say so. */
 import { z } from 'zod';
 import { field, same } from './activity.ts';
-import { product } from './commands/filament.ts';
 import { type CommandInput, Commands, type SingleInput } from './commands.ts';
+import { Product } from './filaments/schema.ts';
 
 /** Every field of a command, in the order in which it is written, and what it is where nothing is said. */
 type Usual = readonly Readonly<{ name: string; meant: unknown }>[];
@@ -21,7 +21,7 @@ const USUAL = new Map(
     usualOf({ shape: { ...shape, type: z.string() } }),
   ]),
 );
-const OF_PRODUCT = usualOf(product);
+const OF_PRODUCT = usualOf(Product);
 
 function without(value: object, usual: Usual): Record<string, unknown> {
   const left: Record<string, unknown> = {};

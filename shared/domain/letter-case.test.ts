@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { MaterialName } from './commands/filament.ts';
+import { MaterialName } from './filaments/schema.ts';
 import { colourKey } from './free-grams.ts';
 import { lowerCase, upperCase } from './letter-case.ts';
 import { productKey } from './products.ts';

@@ -1,6 +1,11 @@
 /** Rules of printers. */
+import { z } from 'zod';
+import { createSchema, editSchema, newRecord } from './fields.ts';
+import { printerFields } from './printers/schema.ts';
 import {
   accept,
+  ById,
+  command,
   duplicateId,
   edit,
   inUse,
@@ -8,27 +13,20 @@ import {
   notRetired,
   refuse,
   retired,
-  type Rule,
 } from './rule.ts';
 import { unload } from './slots.ts';
 
-export const createPrinter: Rule<'printer.create'> = (draft, { id: chosen, ...fields }, { at }) => {
-  if (chosen !== undefined && draft.get('printers', chosen)) return duplicateId('printers', chosen);
-  const id = chosen ?? draft.newId('printers');
-  draft.put('printers', {
-    ...fields,
-    id,
-    state: 'ready',
-    loaded: [],
-    print: null,
-    openJobs: 0,
-    retired: false,
-    createdAt: at,
-  });
-  return accept(id);
-};
+export const createPrinter = command(
+  createSchema(printerFields),
+  (draft, { id: chosen, ...fields }, { at }) => {
+    if (chosen !== undefined && draft.get('printers', chosen)) return duplicateId('printers', chosen);
+    const id = chosen ?? draft.newId('printers');
+    draft.put('printers', newRecord(printerFields, { ...fields, id, createdAt: at }));
+    return accept(id);
+  },
+);
 
-export const editPrinter: Rule<'printer.edit'> = (draft, { id, ...fields }) => {
+export const editPrinter = command(editSchema(printerFields), (draft, { id, ...fields }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   const beyond =
@@ -38,26 +36,26 @@ export const editPrinter: Rule<'printer.edit'> = (draft, { id, ...fields }) => {
     return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: beyond } });
   }
   return edit(draft, 'printers', id, fields);
-};
+});
 
-export const clearPrinter: Rule<'printer.clear'> = (draft, { id }) => {
+export const clearPrinter = command(ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.state !== 'plate') return refuse({ code: 'plateClear', params: { printer: id } });
   draft.put('printers', { ...printer, state: 'ready' });
   return accept(id);
-};
+});
 
 /** Whoever puts a printer back to work has looked at its plate. A print that runs goes on. */
-export const maintainPrinter: Rule<'printer.maintain'> = (draft, { id, on }) => {
+export const maintainPrinter = command(ById.extend({ on: z.boolean() }), (draft, { id, on }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.retired) return retired('printers', id);
   if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
   return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state: 'ready' }) : accept(id);
-};
+});
 
-export const retirePrinter: Rule<'printer.retire'> = (draft, { id }) => {
+export const retirePrinter = command(ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.retired) return retired('printers', id);
@@ -65,12 +63,12 @@ export const retirePrinter: Rule<'printer.retire'> = (draft, { id }) => {
   for (const spool of printer.loaded) if (spool !== null) unload(draft, spool, '');
   draft.put('printers', { ...(draft.get('printers', id) ?? printer), retired: true });
   return accept(id);
-};
+});
 
-export const restorePrinter: Rule<'printer.restore'> = (draft, { id }) => {
+export const restorePrinter = command(ById, (draft, { id }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (!printer.retired) return notRetired('printers', id);
   draft.put('printers', { ...printer, retired: false });
   return accept(id);
-};
+});

@@ -1,7 +1,7 @@
 /** The order of the queue: by priority, then by due date, then as jobs came in, unless somebody moved one. */
 import type { Job } from './model.ts';
-import { accept, notFound, refuse, type Rule } from './rule.ts';
-import { byId } from './text.ts';
+import { accept, ById, command, notFound, refuse } from './rule.ts';
+import { byId, Id } from './text.ts';
 
 type Placed = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
 
@@ -17,7 +17,7 @@ export function inQueueOrder(one: Placed, other: Placed): number {
  * A job stands where it was put: in front of `before`, among whose priority and due date it then counts, or behind all
  * of its own priority.
  */
-export const moveJob: Rule<'job.move'> = (draft, { id, before }) => {
+export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, { id, before }) => {
   const job = draft.get('jobs', id);
   if (job === undefined)
     return draft.filed('jobs', id)
@@ -55,7 +55,7 @@ export const moveJob: Rule<'job.move'> = (draft, { id, before }) => {
     draft.shift({ ...follower, rank: floor });
   }
   return accept(id);
-};
+});
 
 function sameGroup(one: Job, other: Job): boolean {
   return one.priority === other.priority && one.orderDueAt === other.orderDueAt;

@@ -6,13 +6,13 @@
 import { type ActivityChange, field, leftAs, same, type Told } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
 import { bookedSince } from './booked-since.ts';
-import type { CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { ENTITIES } from './entities.ts';
 import type { Activity, Job, Print } from './model.ts';
 import { lastPrintOn, runningPrints } from './prints.ts';
 import { Copies } from './quantities.ts';
 import { discount, recount } from './tally.ts';
-import { edit, KINDS, refuse } from './rule.ts';
+import { edit, refuse } from './rule.ts';
 import { moveSpool } from './spools.ts';
 import type { Id } from './text.ts';
 import { weighedMg } from './weighed.ts';
@@ -20,7 +20,7 @@ import { weighedMg } from './weighed.ts';
 /** How a record is read that may not be there. */
 type Read = (table: Told, id: Id) => object | undefined;
 
-const OF_PRINTS: ReadonlySet<string> = new Set<CommandType>([
+const OF_PRINTS: ReadonlySet<string> = new Set([
   'printer.clear',
   'job.start',
   'job.changeSpool',
@@ -46,7 +46,7 @@ export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | n
   if (job === undefined) return refuse({ code: 'notUndoable', params: { activity: id } });
   const changed = changes.find((change) => !isAsLeft(change, read));
   if (changed !== undefined)
-    return refuse({ code: 'changedSince', params: { kind: KINDS[changed.table], id: changed.id } });
+    return refuse({ code: 'changedSince', params: { kind: ENTITIES[changed.table].kind, id: changed.id } });
   const booked = bookedSince(changes, (one) => draft.get('prints', one));
   if (booked !== undefined) return refuse({ code: 'changedSince', params: { kind: 'print', id: booked } });
   return job === null ? plateAgain(draft, activity) : jobAgain(draft, job, changes, meta);
@@ -172,5 +172,5 @@ function putSpoolsBack(draft: Draft, changes: readonly ActivityChange[], meta: M
     return [{ id, printer, slot, location }];
   });
   // Twice, for one may lie where another one was.
-  for (const place of [...places, ...places]) moveSpool(draft, place, meta);
+  for (const place of [...places, ...places]) moveSpool.handle(draft, place, meta);
 }

@@ -1,12 +1,29 @@
+import { z } from 'zod';
 import { same } from './activity.ts';
 import type { Answer, Meta, Refusal } from './answers.ts';
-import type { CommandBody, CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { ENTITIES, type EntityTable } from './entities.ts';
 import type { Entities } from './model.ts';
-import type { Id } from './text.ts';
+import { Id } from './text.ts';
 
-/** What a command does: puts into the draft and answers, or refuses and puts nothing. */
-export type Rule<T extends CommandType> = (draft: Draft, body: CommandBody<T>, meta: Meta) => Answer;
+/**
+ * A command's body schema and its handler. The schema rejects malformed input before it reaches the log. The handler
+ * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
+ */
+export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = Readonly<{
+  schema: S;
+  handle: (draft: Draft, body: z.output<S>, meta: Meta) => Answer;
+}>;
+
+export function command<S extends z.ZodObject>(
+  schema: S,
+  handle: CommandDefinition<S>['handle'],
+): CommandDefinition<S> {
+  return { schema, handle };
+}
+
+/** The body of a command that acts on one record. */
+export const ById = z.object({ id: Id });
 
 export const accept = (id: Id): Answer => ({ ok: true, id });
 /** Tells an answer from what would be answered with. */
@@ -14,28 +31,24 @@ export const isAnswer = (value: object): value is Answer => 'ok' in value;
 export const NOTHING = Object.freeze({});
 export const refuse = (refusal: Refusal): Answer => ({ ok: false, refusal });
 
-export const KINDS = {
-  filaments: 'filament',
-  spools: 'spool',
-  printers: 'printer',
-  jobs: 'job',
-  prints: 'print',
-} as const;
-type Kept = keyof typeof KINDS;
-
-export const duplicateId = (table: Kept, id: Id) =>
-  refuse({ code: 'duplicateId', params: { kind: KINDS[table], id } });
-export const notFound = (table: Kept, id: Id) =>
-  refuse({ code: 'notFound', params: { kind: KINDS[table], id } });
-export const retired = (table: Kept, id: Id) =>
-  refuse({ code: 'retired', params: { kind: KINDS[table], id } });
-export const notRetired = (table: Kept, id: Id) =>
-  refuse({ code: 'notRetired', params: { kind: KINDS[table], id } });
-export const inUse = (table: Kept, id: Id, by: 'jobs' | 'spools') =>
-  refuse({ code: 'inUse', params: { kind: KINDS[table], id, by } });
+export const duplicateId = (table: EntityTable, id: Id) =>
+  refuse({ code: 'duplicateId', params: { kind: ENTITIES[table].kind, id } });
+export const notFound = (table: EntityTable, id: Id) =>
+  refuse({ code: 'notFound', params: { kind: ENTITIES[table].kind, id } });
+export const retired = (table: EntityTable, id: Id) =>
+  refuse({ code: 'retired', params: { kind: ENTITIES[table].kind, id } });
+export const notRetired = (table: EntityTable, id: Id) =>
+  refuse({ code: 'notRetired', params: { kind: ENTITIES[table].kind, id } });
+export const inUse = (table: EntityTable, id: Id, by: 'jobs' | 'spools') =>
+  refuse({ code: 'inUse', params: { kind: ENTITIES[table].kind, id, by } });
 
 /** Replaces the named fields of an entity; an edit that says nothing new changes nothing. */
-export function edit<T extends Kept>(draft: Draft, table: T, id: Id, fields: Partial<Entities[T]>): Answer {
+export function edit<T extends EntityTable>(
+  draft: Draft,
+  table: T,
+  id: Id,
+  fields: Partial<Entities[T]>,
+): Answer {
   const entity = draft.get(table, id);
   if (entity === undefined) return notFound(table, id);
   let edited: Entities[T] | null = null;

@@ -1,12 +1,19 @@
 /** Rules of spools: physical reels, the grams on them and where they are. */
+import { z } from 'zod';
 import type { Answer } from './answers.ts';
-import type { CommandBody } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { createSchema, editSchema, newRecord } from './fields.ts';
 import { findOrCreate } from './filaments.ts';
+import { Product } from './filaments/schema.ts';
 import type { Filament } from './model.ts';
+import { Mg, Spools } from './quantities.ts';
+import { editableSpoolFields, spoolFields } from './spools/schema.ts';
+import { Id, Note } from './text.ts';
 import { bookWeighed } from './weighed.ts';
 import {
   accept,
+  ById,
+  command,
   duplicateId,
   edit,
   inUse,
@@ -14,13 +21,17 @@ import {
   notRetired,
   refuse,
   retired,
-  type Rule,
 } from './rule.ts';
 import { load, unload } from './slots.ts';
-import type { Id } from './text.ts';
-import { fresh } from './versions.ts';
 
-export const createSpool: Rule<'spool.create'> = (draft, body, { at }) => {
+const NewSpools = createSchema(spoolFields).extend({
+  /** An existing filament, or a product that is created unless an equal one exists. */
+  filament: z.union([ById, z.object({ product: Product })]),
+  /** Number of identical spools. With more than one, ids must be generated. */
+  count: Spools.default(1),
+});
+
+export const createSpool = command(NewSpools, (draft, body, { at }) => {
   const { count } = body;
   if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
   if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
@@ -38,44 +49,38 @@ export const createSpool: Rule<'spool.create'> = (draft, body, { at }) => {
   draft.put('filaments', { ...filament, spools: filament.spools + count });
   const [first = ''] = ids;
   return count === 1 ? accept(first) : { ok: true, id: first, ids };
-};
+});
 
-function createOne(draft: Draft, filament: Filament, body: CommandBody<'spool.create'>, at: number): Id {
+function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
   const id = body.id ?? draft.newId('spools');
-  const { totalMg, note, location, lot, emptyReelMg, priceCents, openedAt, driedAt } = body;
+  const remainingMg = Math.min(body.remainingMg, body.totalMg);
   draft.put(
     'spools',
-    fresh('spools', {
-      id,
-      filament: filament.id,
-      totalMg,
-      remainingMg: Math.min(body.remainingMg, totalMg),
-      reservedMg: 0,
-      printingMg: 0,
-      note,
-      retired: false,
-      createdAt: at,
-      ...{ location, lot, emptyReelMg, priceCents, openedAt, driedAt },
-    }),
+    newRecord(spoolFields, { ...body, id, filament: filament.id, remainingMg, createdAt: at }),
   );
   return id;
 }
 
-export const editSpool: Rule<'spool.edit'> = (draft, { id, ...fields }) => edit(draft, 'spools', id, fields);
+export const editSpool = command(editSchema(editableSpoolFields), (draft, { id, ...fields }) =>
+  edit(draft, 'spools', id, fields),
+);
+
+/** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */
+const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(), note: Note.default('') });
 
 /**
  * What the scale says wins, even under what is reserved: jobs that then fall short wait. What a print under way took by then
  * is booked on it.
  */
-export const weighSpool: Rule<'spool.weigh'> = (draft, body, meta) => {
+export const weighSpool = command(Weighing, (draft, body, meta) => {
   const before = draft.get('spools', body.id);
   const answer = setWeight(draft, body);
   const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
   if (lostMg !== 0) bookWeighed(draft, body.id, lostMg, meta.at);
   return answer;
-};
+});
 
-type Weight = Pick<CommandBody<'spool.weigh'>, 'id' | 'remainingMg' | 'grossMg'>;
+type Weight = Pick<z.output<typeof Weighing>, 'id' | 'remainingMg' | 'grossMg'>;
 
 export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): Answer {
   const spool = draft.get('spools', id);
@@ -93,30 +98,43 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): A
   return edit(draft, 'spools', id, { remainingMg: Math.min(netMg ?? 0, spool.totalMg) });
 }
 
-export const moveSpool: Rule<'spool.move'> = (draft, { id, printer, slot, location }) => {
-  const spool = draft.get('spools', id);
-  if (spool === undefined) return notFound('spools', id);
-  if (spool.retired) return retired('spools', id);
-  const staysAt = spool.printer !== null && spool.printer === printer;
-  if (spool.printingMg > 0 && spool.printer !== null && !staysAt)
-    return refuse({ code: 'printing', params: { kind: 'spool', id } });
-  if (printer === null) {
-    unload(draft, id, location);
+export const moveSpool = command(
+  ById.extend({
+    /** Null unloads the spool and puts it at `location`. */
+    printer: Id.nullable().default(null),
+    slot: z
+      .int('must be a whole number')
+      .min(1, 'must be at least 1')
+      .max(64, 'must be at most 64')
+      .nullable()
+      .default(null),
+    location: spoolFields.location.schema,
+  }),
+  (draft, { id, printer, slot, location }) => {
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (spool.retired) return retired('spools', id);
+    const staysAt = spool.printer !== null && spool.printer === printer;
+    if (spool.printingMg > 0 && spool.printer !== null && !staysAt)
+      return refuse({ code: 'printing', params: { kind: 'spool', id } });
+    if (printer === null) {
+      unload(draft, id, location);
+      return accept(id);
+    }
+    const to = draft.get('printers', printer);
+    if (to === undefined) return notFound('printers', printer);
+    if (to.retired) return retired('printers', printer);
+    const wanted = slot ?? 1;
+    if (wanted > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
+    const there = to.loaded[wanted - 1] ?? null;
+    if (there === id) return accept(id);
+    if (there !== null) return refuse({ code: 'slotTaken', params: { printer, slot: wanted, spool: there } });
+    load(draft, id, printer, wanted);
     return accept(id);
-  }
-  const to = draft.get('printers', printer);
-  if (to === undefined) return notFound('printers', printer);
-  if (to.retired) return retired('printers', printer);
-  const wanted = slot ?? 1;
-  if (wanted > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
-  const there = to.loaded[wanted - 1] ?? null;
-  if (there === id) return accept(id);
-  if (there !== null) return refuse({ code: 'slotTaken', params: { printer, slot: wanted, spool: there } });
-  load(draft, id, printer, wanted);
-  return accept(id);
-};
+  },
+);
 
-export const retireSpool: Rule<'spool.retire'> = (draft, { id }) => {
+export const retireSpool = command(ById, (draft, { id }) => {
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
   if (spool.retired) return retired('spools', id);
@@ -126,9 +144,9 @@ export const retireSpool: Rule<'spool.retire'> = (draft, { id }) => {
   const filament = draft.get('filaments', spool.filament);
   if (filament) draft.put('filaments', { ...filament, spools: filament.spools - 1 });
   return accept(id);
-};
+});
 
-export const restoreSpool: Rule<'spool.restore'> = (draft, { id }) => {
+export const restoreSpool = command(ById, (draft, { id }) => {
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
   if (!spool.retired) return notRetired('spools', id);
@@ -137,4 +155,4 @@ export const restoreSpool: Rule<'spool.restore'> = (draft, { id }) => {
   draft.put('spools', { ...spool, retired: false });
   draft.put('filaments', { ...filament, spools: filament.spools + 1 });
   return accept(id);
-};
+});

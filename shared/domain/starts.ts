@@ -2,36 +2,50 @@
  * Rules of starts: which printer and spool a copy of a job is printed on, whether it fits there, and its grams. At most
  * one print runs on a printer. What is promised to it lies on the spool that it prints from.
  */
+import { z } from 'zod';
 import type { Answer, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
+import { newRecord } from './fields.ts';
 import { fit } from './fit.ts';
 import { freeOn } from './free-grams.ts';
 import { openJob } from './jobs.ts';
 import type { Job, Printer, Spool } from './model.ts';
+import { printFields } from './prints/schema.ts';
 import { asksForColour, hold, insufficient, lacksSpool, promise, waiting } from './promises.ts';
-import { accept, isAnswer, notFound, refuse, retired, type Rule } from './rule.ts';
+import { accept, ById, command, isAnswer, notFound, refuse, retired } from './rule.ts';
 import { mount } from './slots.ts';
-import { type Id, sameText } from './text.ts';
-import { fresh } from './versions.ts';
+import { Id, sameText } from './text.ts';
 
-export const startJob: Rule<'job.start'> = (draft, body, meta) => {
-  const job = openJob(draft, body.id, ['Queued', 'Running'], 'Running');
-  if (isAnswer(job)) return job;
-  if (waiting(job) === 0)
-    return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
-  if (job.held) return refuse({ code: 'held', params: { job: job.id } });
-  const printer = chosenPrinter(draft, job, body.printer);
-  if (isAnswer(printer)) return printer;
-  if (printer.print !== null) {
-    const running = draft.get('prints', printer.print);
-    return refuse({ code: 'printerBusy', params: { printer: printer.id, job: running?.job ?? '' } });
-  }
-  const ready = body.cleared && printer.state === 'plate' ? { ...printer, state: 'ready' as const } : printer;
-  const spool = chosenSpool(draft, job, ready, body.spool);
-  if (isAnswer(spool)) return spool;
-  const unfit = body.anyway ? null : misfits(draft, job, ready, spool);
-  return unfit ?? begin(draft, job, printer, spool, meta);
-};
+export const startJob = command(
+  ById.extend({
+    // Used if the job is not assigned to a printer or spool.
+    printer: Id.optional(),
+    spool: Id.optional(),
+    /** The operator confirms that the build plate is clear. */
+    cleared: z.boolean().default(false),
+    /** Ignores the job's requirements. The printer must still be free and the spool must have enough left. */
+    anyway: z.boolean().default(false),
+  }),
+  (draft, body, meta) => {
+    const job = openJob(draft, body.id, ['Queued', 'Running'], 'Running');
+    if (isAnswer(job)) return job;
+    if (waiting(job) === 0)
+      return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
+    if (job.held) return refuse({ code: 'held', params: { job: job.id } });
+    const printer = chosenPrinter(draft, job, body.printer);
+    if (isAnswer(printer)) return printer;
+    if (printer.print !== null) {
+      const running = draft.get('prints', printer.print);
+      return refuse({ code: 'printerBusy', params: { printer: printer.id, job: running?.job ?? '' } });
+    }
+    const ready =
+      body.cleared && printer.state === 'plate' ? { ...printer, state: 'ready' as const } : printer;
+    const spool = chosenSpool(draft, job, ready, body.spool);
+    if (isAnswer(spool)) return spool;
+    const unfit = body.anyway ? null : misfits(draft, job, ready, spool);
+    return unfit ?? begin(draft, job, printer, spool, meta);
+  },
+);
 
 function chosenPrinter(draft: Draft, job: Job, asked: Id | undefined): Printer | Answer {
   if (job.printer !== null && asked !== undefined && asked !== job.printer)
@@ -78,16 +92,13 @@ function begin(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Met
   const id = draft.newId('prints');
   draft.put(
     'prints',
-    fresh('prints', {
+    newRecord(printFields, {
       id,
       job: job.id,
       printer: printer.id,
       spool: spool.id,
-      startedAt: meta.at,
-      endedAt: null,
-      outcome: 'running',
-      usedMg: 0,
       plannedMg: job.weightMg,
+      startedAt: meta.at,
       operator,
       workstation,
     }),

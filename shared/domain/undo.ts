@@ -2,22 +2,23 @@
  * Takes back what somebody did: every record that it changed has to be as it left it. An edit, a move or a weighing goes
  * back by the rule that a user would meet who changed it by hand; what was said of prints: `rewind.ts`.
  */
+import type { z } from 'zod';
 import { type ActivityChange, field, leftAs, same } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
-import { type CommandBody, Commands, type CommandType } from './commands.ts';
 import type { Draft } from './draft.ts';
+import { ENTITIES } from './entities.ts';
 import { editFilament } from './filaments.ts';
 import { editJob } from './jobs.ts';
 import type { Activity, Job, Print, Printer } from './model.ts';
 import { plannedNow, rebook, weighedMg } from './weighed.ts';
 import { editPrinter } from './printers.ts';
 import { isOfAnEnd, isOfPrints, rewind } from './rewind.ts';
-import { accept, edit, KINDS, refuse, type Rule } from './rule.ts';
-import { editSpool, moveSpool, setWeight } from './spools.ts';
+import { accept, ById, command, type CommandDefinition, edit, refuse } from './rule.ts';
+import { editSpool, moveSpool, setWeight, weighSpool } from './spools.ts';
 import type { Id } from './text.ts';
 
 /** The commands that can be undone. */
-const UNDOABLE: ReadonlySet<string> = new Set<CommandType>([
+const UNDOABLE: ReadonlySet<string> = new Set([
   'filament.edit',
   'spool.edit',
   'spool.weigh',
@@ -52,7 +53,7 @@ function firstDone(activity: Activity, filed: Filed): string {
   return first.action;
 }
 
-export const undoActivity: Rule<'activity.undo'> = (draft, { id }, meta) => {
+export const undoActivity = command(ById, (draft, { id }, meta) => {
   const filed: Filed = (one) => draft.filed('activity', one);
   const activity = filed(id);
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
@@ -62,7 +63,7 @@ export const undoActivity: Rule<'activity.undo'> = (draft, { id }, meta) => {
   // An edit of the copies may have ended a job.
   if (isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
   return takeBackAll(draft, activity, meta) ?? accept(id);
-};
+});
 
 /** `rewind` moves copies by their difference, so the same edit must not be undone twice. */
 function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null {
@@ -98,7 +99,7 @@ function takeBack(draft: Draft, activity: Id, change: ActivityChange, meta: Meta
   if (before === null || after === null) return null;
   const now = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
   if (now === undefined || leftAs(change).some(([name, value]) => !same(field(now, name), value)))
-    return refuse({ code: 'changedSince', params: { kind: KINDS[table], id } });
+    return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
   const answer = inverse(draft, activity, change, before, meta);
   return answer.ok ? null : answer;
 }
@@ -113,37 +114,36 @@ function inverse(
   meta: Meta,
 ): Answer {
   /** Goes by the rule of a command, with the fields among `before` that it takes. */
-  const byHand = <T extends CommandType>(type: T, rule: Rule<T>): Answer => {
-    // The schema is of that type; the compiler cannot see that.
-    const body = Commands[type].safeParse({ ...before, id }).data as CommandBody<T> | undefined;
+  const byHand = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): Answer => {
+    const body = schema.safeParse({ ...before, id }).data;
     return body === undefined
       ? refuse({ code: 'notUndoable', params: { activity } })
-      : rule(draft, body, meta);
+      : handle(draft, body, meta);
   };
   switch (table) {
     case 'filaments':
-      return byHand('filament.edit', editFilament);
+      return byHand(editFilament);
     case 'printers': {
       const { state } = before as Partial<Printer>;
       // It was cleared since, with a start.
       if (state === 'plate' && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
-      return byHand('printer.edit', editPrinter);
+      return byHand(editPrinter);
     }
     case 'spools':
-      if ('remainingMg' in before) return byHand('spool.weigh', setWeight);
+      if ('remainingMg' in before) return byHand(command(weighSpool.schema, setWeight));
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
-        return moveSpool(draft, { id, printer, slot, location }, meta);
+        return moveSpool.handle(draft, { id, printer, slot, location }, meta);
       }
-      return byHand('spool.edit', editSpool);
+      return byHand(editSpool);
     case 'jobs': {
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
       // A due date takes the job's place along, which had been changed by itself.
       const place = draft.get('jobs', id)?.orderDueAt;
-      const answer = byHand('job.edit', editJob);
+      const answer = byHand(editJob);
       const now = draft.get('jobs', id);
       if (!answer.ok || now === undefined) return answer;
       const places = held !== undefined || rank !== undefined || orderDueAt !== undefined;

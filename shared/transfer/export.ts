@@ -1,6 +1,7 @@
 /** Everything that a shop keeps as one JSON text, for people who leave, look or keep a copy in another place. */
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
-import type { Archive, State } from '../domain/model.ts';
+import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
+import type { State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
 import { filed } from './filed.ts';
 
@@ -30,19 +31,12 @@ export function* exportShop(state: State): Generator<string, undefined> {
 }
 
 /** Counters and demands are left out: they can be told from the rest. */
-function parts(state: State): readonly (readonly [name: string, records: Iterable<object>])[] {
-  const { filaments, spools, printers, jobs, prints, archive } = state;
-  return [
-    ['filaments', filaments.values()],
-    ['spools', spools.values()],
-    ['printers', printers.values()],
-    ['jobs', both(jobs, archive.jobs)],
-    ['prints', both(prints, archive.prints)],
-    ['activity', filed(archive.activity)],
-  ];
+function* parts(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
+  for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
+  yield ['activity', filed(state.archive.activity)];
 }
 
-function* both<E extends Readonly<{ id: Id }>>(table: ReadonlyMap<Id, E>, archive: Archive<E>): Generator<E> {
-  yield* filed(archive);
-  yield* table.values();
+function* recordsOf(state: State, table: EntityTable): Generator<object> {
+  if (table === 'jobs' || table === 'prints') yield* filed<Readonly<{ id: Id }>>(state.archive[table]);
+  yield* state[table].values();
 }

@@ -5,8 +5,7 @@
  */
 import type { Refusal } from '../domain/answers.ts';
 import { apply } from '../domain/apply.ts';
-import type { SingleCommand } from '../domain/commands.ts';
-import { CompiledSingle } from '../domain/compiled.ts';
+import { type SingleCommand, SingleSchema } from '../domain/commands.ts';
 import { Layer } from '../domain/layer.ts';
 import type { State } from '../domain/model.ts';
 import { Spools } from '../domain/quantities.ts';
@@ -41,7 +40,7 @@ export class Rehearsal {
    */
   try(ask: Ask, fixed = false): Tried {
     const given = Object.entries(ask).filter(([, value]) => value !== undefined);
-    const parsed = CompiledSingle.safeParse(Object.fromEntries(given));
+    const parsed = SingleSchema.safeParse(Object.fromEntries(given));
     if (!parsed.success) {
       const troubles = parsed.error.issues.map((issue) => ({
         path: issue.path.map(String),

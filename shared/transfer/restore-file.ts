@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import { issueSaid, said } from '../contract/file-flaws.ts';
+import { SHAPES } from '../domain/entities.ts';
 import { isOver } from '../domain/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
-import { SHAPES } from '../domain/shapes.ts';
 import { Tables } from '../domain/tables.ts';
 import { type PathNote, pathText } from './source.ts';
 import { MAX_WRONG } from './wrong.ts';

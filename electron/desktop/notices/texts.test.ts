@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Job, Spool } from '../../../shared/domain/model.ts';
-import { fresh } from '../../../shared/domain/versions.ts';
+import { fresh } from '../../../shared/domain/testing/records.ts';
 import { aHealth, jobIs, members, spoolHas } from '../testing/fake-workstation.ts';
 import type { Notice } from './notice.ts';
 import { createWords, ENGLISH } from '../../../shared/words/words.ts';

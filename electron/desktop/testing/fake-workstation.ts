@@ -1,6 +1,6 @@
 /** A workstation that is whatever a test says: tables, health, and who watches them. */
 import { NO_SHOP, type Health, type Member } from '../../../shared/contract/health.ts';
-import { fresh } from '../../../shared/domain/versions.ts';
+import { fresh } from '../../../shared/domain/testing/records.ts';
 import { Tables } from '../../../shared/domain/tables.ts';
 import type { Change, Job, Spool } from '../../../shared/domain/model.ts';
 import type { Watcher } from '../../workstation-interface.ts';

@@ -1,7 +1,7 @@
 /** By what a list can be narrowed down: one field a row, in which an empty value means "none". */
 import { z } from 'zod';
 import type { KindName } from '../../../shared/contract/v2.ts';
-import { TOLD_TABLES } from '../../../shared/contract/v2.ts';
+import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
 import { JOB_STATUSES, PRINTER_STATES } from '../../../shared/domain/model.ts';
 import { sameText } from '../../../shared/domain/text.ts';
 import type { Records } from './kinds.ts';
@@ -79,7 +79,7 @@ export const FILTERS: Filters = {
   },
   activity: {
     table: {
-      schema: z.enum(TOLD_TABLES),
+      schema: z.enum(ENTITY_TABLES),
       holds: ({ changes }, asked) => changes.some(({ table }) => table === asked),
     },
     id: {

@@ -34,7 +34,6 @@ export const word: Codec<string> = {
   write: (value) => value,
   read: (cell) => ok(cell === '' ? undefined : cell),
 };
-export const optionalWord = optional(text);
 
 /** A whole number of thousandths, say, as decimals: 3 places for mg ⇔ g and µm ⇔ mm, 2 for cents, 0 for none. */
 export function decimal(places: number): Codec<number> {
@@ -43,7 +42,6 @@ export function decimal(places: number): Codec<number> {
     read: (cell, delimiter) => (cell === '' ? ok<number>(undefined) : readDecimal(cell, places, delimiter)),
   };
 }
-export const optionalDecimal = (places: number) => optional(decimal(places));
 
 const YES = new Set(['yes', 'true', '1']);
 const NO = new Set(['no', 'false', '0']);
@@ -63,7 +61,6 @@ export const moment: Codec<number> = {
     return at === null ? wrong(said('notDate')) : ok(at);
   },
 };
-export const optionalMoment = optional(moment);
 
 /** One of some words, whatever their letter case. */
 export function oneOf<W extends string>(words: readonly W[]): Codec<W> {

@@ -1,7 +1,6 @@
 /** Filament as a sheet: what one can buy. A filament's material is its own for good: only the rest can be edited. */
 import { said } from '../../contract/file-flaws.ts';
-import { MaterialName } from '../../domain/commands.ts';
-import { filamentFields } from '../../domain/filaments/schema.ts';
+import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
 import { edited } from './edited.ts';
 import { columnsFor, type Flaw, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';

@@ -3,7 +3,7 @@
  * which filament it is of, and how much it once held, are its own for good. A retired spool is in no printer, whatever
  * its row says of that: so that `Retired` can be set to yes without emptying other cells.
  */
-import { MaterialName } from '../../domain/commands.ts';
+import { MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
 import { sameText } from '../../domain/text.ts';
 import { said } from '../../contract/file-flaws.ts';

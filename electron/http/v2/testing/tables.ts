@@ -1,7 +1,7 @@
 /** Records put into tables and archives directly, without the rules that would make them. */
 import type { Job, Print } from '../../../../shared/domain/model.ts';
 import { Tables } from '../../../../shared/domain/tables.ts';
-import { fresh } from '../../../../shared/domain/versions.ts';
+import { fresh } from '../../../../shared/domain/testing/records.ts';
 
 export const job = (id: string, more: Partial<Job> = {}): Job =>
   fresh('jobs', {

@@ -1,0 +1,13 @@
+import { ENTITIES, type Entities, type EntityTable } from '../entities.ts';
+import { type FieldMap, newRecord, type NewRecord } from '../fields.ts';
+import type { Job } from '../jobs/schema.ts';
+
+type Given<T extends EntityTable> = Omit<NewRecord<(typeof ENTITIES)[T]['fields']>, 'rank'> &
+  Partial<Entities[T]>;
+
+/** Builds a record for a test. A job's counters default to match its status, and its rank to its creation time. */
+export function fresh<T extends EntityTable>(table: T, given: Given<T>): Entities[T] {
+  const { status, createdAt = 0 } = given as Partial<Job>;
+  const ofJob = { done: status === 'Done' ? 1 : 0, running: status === 'Running' ? 1 : 0, rank: createdAt };
+  return newRecord<FieldMap>(ENTITIES[table].fields, { ...ofJob, ...(given as object) }) as Entities[T];
+}
