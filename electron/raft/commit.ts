@@ -17,8 +17,6 @@ export function advanceCommit(server: Server, to: Index): void {
 export function applyCommitted(server: Server): void {
   if (server.applied >= server.commit) return;
   const entries = server.log.between(server.applied + 1, server.commit);
-  // Not the ones of now: this step may yet have to write them, or send them.
-  server.log.pack(server.applied);
   server.applied = server.commit;
   if (server.leading !== null) {
     for (const entry of entries) server.leading.uncommittedBytes -= entryBytes(entry);

@@ -42,12 +42,11 @@ export function becomeLeader(server: Server): void {
 export function tickLeader(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
-  // Fifty times a second: a loop over the entries would make a pair of each, and that is much of the garbage of a leader at rest.
-  leading.peers.forEach((peer, id) => {
+  for (const [id, peer] of leading.peers) {
     peer.silentTicks += 1;
     peer.waitedTicks += 1;
     tickTransfer(server, id, peer);
-  });
+  }
   if (!hearsQuorum(server, leading)) return becomeFollower(server, server.term, null);
   tickHandover(leading);
   tickStalledDisk(server, leading);

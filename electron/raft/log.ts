@@ -4,13 +4,10 @@
  * for followers that are a little late.
  */
 import { InvariantError, invariant } from './invariant.ts';
-import { Packed, PACKED_ENTRIES } from './packed.ts';
 import type { Entry, Index, SnapshotMeta, Term } from './types.ts';
 
 /** Beyond its text, what an entry costs in memory and on the wire, roughly. */
 const ENTRY_OVERHEAD_BYTES = 64;
-/** Less than a millisecond: what a start finds may be many times that, and is packed little by little. */
-const PACKED_AT_ONCE = 8 * PACKED_ENTRIES;
 
 /** An estimate, which is enough for bounds: text counts one byte per UTF-16 unit. */
 export function entryBytes({ payload }: Entry): number {
@@ -29,10 +26,7 @@ export function entryBytes({ payload }: Entry): number {
 
 export class Log {
   #base: Readonly<{ index: Index; term: Term }>;
-  /** One for each index: its entry, or those that it is packed with. */
-  #entries: (Entry | Packed)[] = [];
-  /** Up to here it has packed what can be. */
-  #packedTo: Index = 0;
+  #entries: Entry[] = [];
   #snapshot: SnapshotMeta | null;
 
   /**
@@ -120,18 +114,6 @@ export class Log {
     }
   }
 
-  /** The entries up to here are applied, so they never change and are seldom read: they may take less room. */
-  pack(applied: Index): void {
-    let from = Math.max(this.#packedTo + 1, this.firstIndex);
-    const last = Math.min(applied, from + PACKED_AT_ONCE - 1);
-    for (; from + PACKED_ENTRIES - 1 <= last; from += PACKED_ENTRIES) {
-      const to = from + PACKED_ENTRIES - 1;
-      const packed = Packed.of(this.between(from, to));
-      if (packed !== null) this.#entries.fill(packed, from - this.firstIndex, to - this.firstIndex + 1);
-      this.#packedTo = to;
-    }
-  }
-
   /** Drops this index and all after it. */
   truncateFrom(index: Index): void {
     invariant(index >= this.firstIndex, `cannot truncate at ${index}, memory begins at ${this.firstIndex}`);
@@ -168,8 +150,8 @@ export class Log {
   }
 
   #at(index: Index): Entry {
-    const held = this.#entries[index - this.firstIndex];
-    if (held === undefined) throw new InvariantError(`entry ${index} is not in memory`);
-    return held instanceof Packed ? held.at(index) : held;
+    const entry = this.#entries[index - this.firstIndex];
+    if (entry === undefined) throw new InvariantError(`entry ${index} is not in memory`);
+    return entry;
   }
 }
