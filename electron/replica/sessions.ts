@@ -5,7 +5,6 @@
  */
 import { type Item, itemOf, type Items } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
-import { renewed } from './renewed.ts';
 
 /** What became of a command: answered, refused for its key, or not applied with its fate unknown. */
 export type Outcome =
@@ -125,7 +124,7 @@ export class Sessions {
   #keep(id: string, session: Session, seq: number, outcome: Outcome): void {
     const kept = new Kept(id, seq, outcome);
     this.#items.add(kept);
-    session.answers = renewed(session.answers, seq).set(seq, kept);
+    session.answers.set(seq, kept);
   }
 
   #header(id: string, node: string, low: number, usedAge: number): Item {

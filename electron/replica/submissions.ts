@@ -7,7 +7,6 @@ import type { Index } from '../raft/types.ts';
 import type { LogAnswer, LogInput } from './envelope.ts';
 import { KeyUsedOtherwise, NotApplied, OutcomeUnknown } from './errors.ts';
 import { type Meters, NO_METERS } from './meters.ts';
-import { renewed } from './renewed.ts';
 import { type Outcome, WINDOW } from './sessions.ts';
 import type { Forwarded } from './wire.ts';
 
@@ -63,7 +62,7 @@ type Pending = {
 };
 
 export class Submissions {
-  #pending = new Map<number, Pending>();
+  readonly #pending = new Map<number, Pending>();
   readonly #meters: WriteMeters;
   #next = 1;
   #commands = 0;
@@ -90,7 +89,7 @@ export class Submissions {
     this.#commands = after;
     return new Promise((resolve, reject) => {
       const seq = this.#next++;
-      this.#pending = renewed(this.#pending, seq).set(seq, {
+      this.#pending.set(seq, {
         seq,
         key: by.key,
         operator: by.operator,
