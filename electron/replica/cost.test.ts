@@ -125,11 +125,10 @@ describe('twenty changes, one behind the other within a tick', () => {
   }
 
   it.each(['leader', 'follower'] as const)(
-    'asked of the %s are answered at once, and told to and applied by who does not wait for them together',
+    'are answered at once by the %s, with few commit notices to the other follower',
     async (at) => {
       const { shop, notices, bystander } = await inARow(at);
       expect(notices).toBeLessThanOrEqual(3);
-      expect(bystander.shop.printers.size).toBe(1);
       await shop.run(40);
       expect(bystander.shop.printers.size).toBe(20);
     },

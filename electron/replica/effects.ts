@@ -5,7 +5,7 @@ import { readChunk, storeChunk } from './snapshot-chunks.ts';
 import type { Of } from './wire.ts';
 
 export function carryOut(parts: Parts, effect: Effect): void {
-  const { links, storage, driver, committed, state, outbox, proposals } = parts;
+  const { links, storage, driver, state, outbox, proposals } = parts;
   switch (effect.type) {
     case 'persist':
       parts.knownCommit.written(effect.hardState.commit);
@@ -13,23 +13,20 @@ export function carryOut(parts: Parts, effect: Effect): void {
     case 'send':
       return links.send(effect.to, onWire(effect.message));
     case 'apply':
-      committed.add(effect.entries);
+      state.apply(effect.entries);
       return proposals.committed(effect.entries.at(-1)?.index ?? 0);
     case 'restore':
       parts.disk.replaced();
-      committed.release();
       return state.restore(effect.snapshot);
     case 'proposed':
       return proposals.proposed(effect.ref, effect.lastIndex);
     case 'notProposed':
       return proposals.notProposed(effect.ref);
     case 'readable':
-      committed.release();
       return outbox.reads.readable(effect.ref, effect.index, state.machine.index);
     case 'notReadable':
       return outbox.reads.notReadable(effect.ref, parts.now());
     case 'leadership':
-      committed.release();
       proposals.leaderChanged();
       if (effect.leader !== null) parts.comparison.fork(false);
       return parts.leadership(effect.leader, effect.term);

@@ -3,7 +3,6 @@ import type { Links } from '../links/types.ts';
 import { createCore } from '../raft/core.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
-import { Committed } from './committed.ts';
 import { Comparison } from './comparison.ts';
 import { DiskQueue } from './disk-queue.ts';
 import { Driver } from './driver.ts';
@@ -31,7 +30,6 @@ export type Parts = Readonly<{
   ticks: Ticks;
   disk: DiskQueue;
   knownCommit: KnownCommit;
-  committed: Committed;
   state: LocalState;
   outbox: Outbox;
   proposals: Proposals;
@@ -164,11 +162,6 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     dropped,
     failed,
   });
-  const committed = new Committed(
-    (entries) => state.apply(entries),
-    // A leader stamps entries, and decides who votes, by what it has applied.
-    () => outbox.waiting > 0 || outbox.reads.awaitsEntries || driver.view().role === 'leader',
-  );
   const parts: Parts = {
     witness,
     links,
@@ -177,7 +170,6 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     ticks,
     disk,
     knownCommit,
-    committed,
     state,
     outbox,
     proposals,

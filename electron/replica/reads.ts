@@ -35,11 +35,6 @@ export class Reads {
     return this.#fresh.length > 0;
   }
 
-  /** Whether one waits for entries to be applied. */
-  get awaitsEntries(): boolean {
-    return this.#answered.length > 0;
-  }
-
   /** The reference of a question to ask now on behalf of all that wait, or null. */
   due(now: number): number | null {
     if (this.#fresh.length === 0 || now < this.#notBefore) return null;

@@ -5,7 +5,7 @@
  * - `driver.ts` steps the core, one input at a time, and hands out its effects in order, which
  *   `effects.ts` takes to the parts below; `ticks.ts` says when its time passes;
  * - `disk-queue.ts` makes them durable, many in one fsync, and `known-commit.ts` the commit index in a pause; `snapshot-chunks.ts` moves snapshots' bytes;
- * - `local-state.ts` applies what is committed (`committed.ts` says when) to the state machine (`machine.ts`) and takes snapshots;
+ * - `local-state.ts` applies what is committed to the state machine (`machine.ts`) and takes snapshots;
  * - `outbox.ts` brings this node's writes and reads to whoever leads and answers them;
  * - `witness.ts` has a lone voter wait for a second disk;
  * - `proposals.ts` gathers what this node, as leader, is to append; `stamps.ts` says when it was;
@@ -256,7 +256,6 @@ export class Replica {
     }
     for (let n = 0; n < ticks; n++) this.#parts.driver.input({ type: 'tick' });
     this.#parts.proposals.release();
-    this.#parts.committed.tick();
     this.#parts.witness.look();
     this.#parts.outbox.tick(() => this.#whyNot());
   }
