@@ -18,9 +18,6 @@ export type KeyRecord = Readonly<{ key: string; command: string; age: number; an
 /** A key as the digest counts it. */
 export const keyItem = (record: KeyRecord): string => written(record).text();
 
-/** A key with its `keyItem`. */
-export type WrittenKey = Readonly<{ key: string; age: number; item: string }>;
-
 const written = ({ key, command, age, answer }: KeyRecord) =>
   jsonBytes().value(['key', key, command, age, answer], 'as made');
 
@@ -86,11 +83,6 @@ export class Keys {
   /** Takes in what came last, or puts back a record of a snapshot. */
   restore(record: KeyRecord): void {
     this.#keep(record, written(record).bytes());
-  }
-
-  /** `restore` for one that need not be read. */
-  restoreWritten(key: WrittenKey): void {
-    this.#keep(key, Buffer.from(key.item));
   }
 
   #keep(record: Pick<KeyRecord, 'key' | 'age'>, item: Uint8Array): void {

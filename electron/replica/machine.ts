@@ -23,7 +23,7 @@ import { isMember } from '../raft/configuration.ts';
 import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
-import { Digest, hashOf, type Item, itemOf } from './digest.ts';
+import { Digest, type Item, itemOf } from './digest.ts';
 import {
   decodeEnvelope,
   decodeEnvelopeInSteps,
@@ -37,7 +37,6 @@ import {
 } from './envelope.ts';
 import { StateError } from './errors.ts';
 import { Keys } from './keys.ts';
-import { isPlainRow, plainKey } from './plain-lines.ts';
 import { parseRecord, recordLines } from './records.ts';
 import { RowDigest } from './row-digest.ts';
 import { rosterOf } from './founding-roster.ts';
@@ -335,10 +334,7 @@ export class Machine {
    * @throws NewerSnapshotError, StateError
    */
   restore(line: string): void {
-    const key = this.#index === 0 ? null : plainKey(line);
-    if (key !== null) return this.#keys.restoreWritten(key);
-    const isPlain = isPlainRow(line);
-    const record = parseRecord(line, isPlain);
+    const record = parseRecord(line);
     if ((record.kind === 'state') !== (this.#index === 0))
       throw new StateError('a snapshot begins with the header of its state and has no other');
     switch (record.kind) {
@@ -357,10 +353,7 @@ export class Machine {
       case 'key':
         return this.#keys.restore(record.value);
       case 'row':
-        if (!isPlain) return this.#commit([record.change]);
-        // The line is `rowItem` of its row, by which that is taken out again.
-        this.#digest.sum.add(hashOf(line));
-        return this.#tables.commit([record.change]);
+        return this.#commit([record.change]);
       case 'segment':
         return this.#archives[record.archive].restoreSegment(record.segment);
       case 'archived':

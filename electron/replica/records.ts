@@ -99,10 +99,9 @@ export type StateRecord =
 
 /**
  * Reads one line of a snapshot.
- * @param isSound it is a row, and its text alone shows that it is as it should be: then its schema is not asked
  * @throws NewerSnapshotError, StateError
  */
-export function parseRecord(line: string, isSound = false): StateRecord {
+export function parseRecord(line: string): StateRecord {
   const [kind, value] = pair(line);
   if (kind === 'state') {
     if (versionOf(value) > RULES_VERSION) throw new NewerSnapshotError();
@@ -116,7 +115,7 @@ export function parseRecord(line: string, isSound = false): StateRecord {
   }
   if (kind === 'archived') return { kind, ...checked(archived, kind, value) };
   if (!isTable(kind)) throw new StateError(`a snapshot has a record of the unknown kind "${kind}"`);
-  const entity = isSound ? (value as Entities[TableName]) : checked(rows[kind], kind, value);
+  const entity = checked(rows[kind], kind, value);
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }

@@ -9,7 +9,6 @@ import { archivedItem } from './archives.ts';
 import { hashOf, HashSum } from './digest.ts';
 import { StateError } from './errors.ts';
 import { keyItem } from './keys.ts';
-import { plainItem } from './plain-lines.ts';
 import { type Header, parseRecord } from './records.ts';
 import { rowItem } from './row-digest.ts';
 import { assertWhole, segmentItem } from './segments.ts';
@@ -53,7 +52,7 @@ export class Recount {
 
   /** @throws NewerSnapshotError, StateError */
   take(line: string): void {
-    if (this.#header !== null && this.#takeAtOnce(line)) return;
+    if (this.#header !== null && this.#takeKnownSegment(line)) return;
     const record = parseRecord(line);
     if ((record.kind === 'state') !== (this.#header === null))
       throw new StateError('a snapshot begins with the header of its state and has no other');
@@ -86,13 +85,8 @@ export class Recount {
     }
   }
 
-  /** Whether a line needed no reading. */
-  #takeAtOnce(line: string): boolean {
-    const item = plainItem(line);
-    if (item !== null) {
-      this.#count(item);
-      return true;
-    }
+  /** Counts a segment that an earlier snapshot already verified. Returns false for any other line. */
+  #takeKnownSegment(line: string): boolean {
     const segment = this.#known.get(nameOf(line) ?? '') ?? null;
     if (segment !== null) this.#takeSegment(segment);
     return segment !== null;
