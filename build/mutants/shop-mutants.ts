@@ -27,7 +27,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'keys-not-in-snapshots',
     rule: 'a snapshot holds what makes retries safe',
     file: 'replica/keys.ts',
-    find: '    return recordsOf(this.#kept.freeze());',
+    find: '    return [...this.#records.values()];',
     replace: '    return [];',
   },
   {
