@@ -10,23 +10,13 @@ import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
 import { jsonBytes } from './json-bytes.ts';
 import { isFull, Packing } from './packing.ts';
-import { Positions } from './positions.ts';
-import {
-  compact,
-  type CompactSegment,
-  hasItsIds,
-  inflate,
-  isNumbered,
-  type Segment,
-  segmentItem,
-} from './segments.ts';
-import { Slabs } from './slabs.ts';
+import { hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
 
 /** Unpacked segments that are kept: reading on where one was costs nothing. */
 const KEPT = 4;
 
 /** Everything of an archive as it is now, for a snapshot. */
-export type FrozenArchive = Readonly<{ segments: readonly CompactSegment[]; open: readonly string[] }>;
+export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: readonly string[] }>;
 
 /** A record that is in no full segment yet. */
 class Open implements Item {
@@ -51,16 +41,13 @@ const linesOf = (records: readonly Open[]): readonly string[] => records.map(({ 
 export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A]> {
   readonly #name: A;
   readonly #items: Items;
-  readonly #segments: CompactSegment[] = [];
-  readonly #slabs = new Slabs();
+  readonly #segments: Segment[] = [];
   /** The newest records, which fill no segment yet. */
   #open: Open[] = [];
   #openIds: string[] = [];
   #openCharacters = 0;
   /** Where the newest record of each id is. */
-  readonly #positions = new Positions((position) => this.#idAt(position));
-  /** Of the segment that was asked last. */
-  #lastIds: Readonly<{ segment: Segment; ids: readonly string[] }> | null = null;
+  readonly #positions = new Map<string, number>();
   readonly #unpacked = new Map<Segment, readonly string[]>();
   readonly #written = new WeakMap<Archived[A], string>();
   readonly #packing = new Packing();
@@ -96,13 +83,6 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     const number = Number(id);
     const isOne = Number.isInteger(number) && number >= 1 && number <= this.length && String(number) === id;
     return isOne ? number - 1 : undefined;
-  }
-
-  #idAt(position: number): string | undefined {
-    const segment = this.#segmentOf(position);
-    if (segment === undefined) return this.#openIds[position - this.#sealed];
-    if (this.#lastIds?.segment !== segment) this.#lastIds = { segment, ids: segment.ids };
-    return this.#lastIds.ids[position - segment.first];
   }
 
   at(position: number): Archived[A] | undefined {
@@ -192,8 +172,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     this.#seal(segment);
   }
 
-  #seal(sealed: Segment): void {
-    const segment = compact(sealed, this.#slabs.keep(sealed.bytes));
+  #seal(segment: Segment): void {
     this.#segments.push(segment);
     this.#items.add(itemOf(() => segmentItem(this.#name, segment)));
   }

@@ -49,5 +49,7 @@ export class Packing {
 
 function pack(lines: readonly string[]): Packed {
   const text = Buffer.from(lines.join('\n'));
-  return { lines, sha256: hash('sha256', text), bytes: deflateRawSync(text, { level: 3 }) };
+  // Copied because zlib returns a view of a much larger buffer, and segments stay in memory.
+  const bytes = Buffer.from(deflateRawSync(text, { level: 3 }));
+  return { lines, sha256: hash('sha256', text), bytes };
 }

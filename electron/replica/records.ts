@@ -20,7 +20,7 @@ import { Founding, type LogAnswer } from './envelope.ts';
 import { NewerSnapshotError, StateError } from './errors.ts';
 import type { KeyRecord } from './keys.ts';
 import { rowItem } from './row-digest.ts';
-import type { CompactSegment, Segment } from './segments.ts';
+import type { Segment } from './segments.ts';
 import type { Outcome, SessionRecord } from './sessions.ts';
 
 const whole = z.int().nonnegative();
@@ -143,10 +143,9 @@ export function* recordLines(
   }
 }
 
-/** Put together by hand: every snapshot holds the whole history, in which `JSON.stringify` would look at each letter. */
-function segmentLine(archive: ArchiveName, { first, count, idsJson, sha256, bytes }: CompactSegment): string {
-  const head = `"archive":"${archive}","first":${first},"count":${count},"ids":${idsJson},"sha256":"${sha256}"`;
-  return `["segment",{${head},"bytes":"${bytes.toString('base64')}"}]`;
+/** `archive` and `first` must come first: `recount.ts` recognises a segment by the start of its line. */
+function segmentLine(archive: ArchiveName, { first, count, ids, sha256, bytes }: Segment): string {
+  return JSON.stringify(['segment', { archive, first, count, ids, sha256, bytes: bytes.toString('base64') }]);
 }
 
 function pair(line: string): [string, unknown] {

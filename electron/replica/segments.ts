@@ -10,30 +10,13 @@ export type Segment = Readonly<{
   /** The position of its first record. */
   first: number;
   count: number;
-  /** None where an id is the number of the record: of activities. May be made anew with each look (`compact`). */
+  /** None where an id is the number of the record: of activities. */
   ids: readonly string[];
   /** SHA-256 of its text, in hexadecimal. */
   sha256: string;
   /** The text, deflated: one line of canonical JSON a record. */
   bytes: Buffer;
 }>;
-
-/** With its ids as one text, of which a list is made for whoever asks. */
-export type CompactSegment = Segment & Readonly<{ idsJson: string }>;
-
-export function compact({ first, count, ids, sha256 }: Segment, bytes: Buffer): CompactSegment {
-  const idsJson = JSON.stringify(ids);
-  return {
-    first,
-    count,
-    idsJson,
-    get ids() {
-      return JSON.parse(idsJson) as string[];
-    },
-    sha256,
-    bytes,
-  };
-}
 
 /** A full segment as the digest counts it. */
 export const segmentItem = (name: ArchiveName, { first, count, sha256, ids }: Segment) =>
@@ -61,13 +44,11 @@ function linesIn(text: string): number {
 
 /** Longer than any segment: its last record may be the longest there is. */
 const MAX_TEXT = 64 * 1024 * 1024;
-/** As long as most segments: they come out in one piece, and need not be put together of many that all go again. */
-const IN_ONE_PIECE = 128 * 1024;
 
 /** The text of a segment. @throws StateError */
 export function inflate(bytes: Buffer): string {
   try {
-    return inflateRawSync(bytes, { maxOutputLength: MAX_TEXT, chunkSize: IN_ONE_PIECE }).toString('utf8');
+    return inflateRawSync(bytes, { maxOutputLength: MAX_TEXT }).toString('utf8');
   } catch (cause) {
     throw new StateError('a segment of an archive cannot be unpacked', { cause });
   }
