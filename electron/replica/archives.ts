@@ -4,11 +4,11 @@
  * that starts with a hundred thousand records has hundreds of items to look at. Which records a segment holds follows
  * from the records alone, so every node seals the same.
  */
+import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
 import type { Filed } from '../../shared/domain/tables.ts';
 import { type Item, itemOf, type Items } from './digest.ts';
 import { StateError } from './errors.ts';
-import { jsonBytes } from './json-bytes.ts';
 import { isFull, Packing } from './packing.ts';
 import { hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
 
@@ -114,14 +114,14 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
 
   *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
     for (const record of records) {
-      const line = lineOf(record);
+      const line = canonical(record);
       this.#written.set(record, line);
       yield line;
     }
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record.id, this.#written.get(record) ?? lineOf(record));
+    this.#addLine(record.id, this.#written.get(record) ?? canonical(record));
   }
 
   /** Puts back a record of a snapshot that was in no full segment yet. */
@@ -219,5 +219,3 @@ export const archivedItem = (name: ArchiveName, position: number, line: string) 
 function firstLines(text: string, count: number): string {
   return text.split('\n').slice(0, count).join('\n');
 }
-
-const lineOf = (record: object) => jsonBytes().value(record).text();

@@ -5,7 +5,6 @@ import { canonical } from '../../shared/domain/canonical.ts';
 import { lean } from '../../shared/domain/lean.ts';
 import { commandLogs } from '../../shared/domain/testing/commands.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
-import { jsonBytes } from './json-bytes.ts';
 
 const batches = commandLogs.map((log) => ({
   type: 'batch' as const,
@@ -21,14 +20,11 @@ describe('the hash of a batch', () => {
     );
   });
 
-  it('is the same in a step for each command, whatever is put into words in between', () => {
+  it('is the same when computed one command at a time', () => {
     fc.assert(
       fc.property(batches, (batch) => {
         const steps = batchHashSteps(batch);
-        for (const command of batch.commands) {
-          expect(steps.next().done).toBe(false);
-          jsonBytes().value(command);
-        }
+        batch.commands.forEach(() => expect(steps.next().done).toBe(false));
         expect(steps.next()).toEqual({ done: true, value: commandHash(lean(batch)) });
       }),
     );

@@ -38,7 +38,7 @@ export class HashSum {
 }
 
 /** The SHA-256 of a text as 32 characters below 256: the cheapest form in which Node hands out a hash. */
-export const hashOf = (text: string | Uint8Array): string => hash('sha256', text, 'binary');
+export const hashOf = (text: string): string => hash('sha256', text, 'binary');
 
 /** A part of the state while the digest counts it. Whoever keeps the part is the item: every change makes several. */
 export type Item = {
@@ -46,8 +46,8 @@ export type Item = {
   hash: string | null;
   /** Where it waits to be hashed: the digest's to say. */
   place: number;
-  /** As it is or in UTF-8, to be hashed at once. Asked for once, or never where the item goes again soon. */
-  readonly text: () => string | Uint8Array;
+  /** Asked for once, or never where the item goes again soon. */
+  readonly text: () => string;
 };
 
 export const itemOf = (text: () => string): Item => ({ hash: null, place: 0, text });

@@ -1,7 +1,7 @@
 /** Takes rows into the digest and out of it. */
+import { canonical } from '../../shared/domain/canonical.ts';
 import type { Change, Entities, Shop, TableName } from '../../shared/domain/model.ts';
 import { type Digest, hashOf, type Item, WAITING } from './digest.ts';
-import { jsonBytes } from './json-bytes.ts';
 
 /**
  * Of each table at least so many of the rows that were changed last are kept as they went into the digest. Any other is hashed
@@ -19,8 +19,8 @@ class Row implements Item {
     this.table = table;
     this.entity = entity;
   }
-  text(): Uint8Array {
-    return written(this.table, this.entity).bytes();
+  text(): string {
+    return rowItem(this.table, this.entity);
   }
 }
 
@@ -55,15 +55,11 @@ export class RowDigest {
   #remove(table: TableName, id: string, row: Row | undefined): void {
     if (row !== undefined) return this.#digest.remove(row);
     const before = this.#shop[table].get(id);
-    if (before !== undefined) this.#digest.sum.remove(hashOf(written(table, before).bytes()));
+    if (before !== undefined) this.#digest.sum.remove(hashOf(rowItem(table, before)));
   }
 }
 
 /** A row as the digest counts it. */
 export function rowItem<T extends TableName>(table: T, entity: Entities[T]): string {
-  return written(table, entity).text();
-}
-
-function written<T extends TableName>(table: T, entity: Entities[T]) {
-  return jsonBytes().raw('[').value(table).raw(',').value(entity).raw(']');
+  return canonical([table, entity]);
 }

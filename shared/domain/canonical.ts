@@ -1,7 +1,6 @@
 /**
  * JSON with the keys of every object sorted: equal values give equal bytes, however they came about.
- * Digests and comparisons of replicas are made of these bytes; `electron/replica/json-bytes.ts` writes the same for what
- * comes with every change.
+ * Digests and comparisons of replicas are made of these bytes.
  *
  * @param value data as JSON knows it; what is undefined is left out, as `JSON.stringify` does
  */
