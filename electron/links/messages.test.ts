@@ -180,6 +180,7 @@ describe('a message of Raft at the door', () => {
     const entries = (count: number) => Array.from({ length: count }, (_, n) => noop(4 + n, 2));
     expect(append1(entries(10_000))).not.toBeNull();
     expect(append1(entries(10_001))).toBeNull();
+    expect(append1(Array(10_001).fill(null))).toBeNull();
   });
 
   it('names members by ids of 1 to 64 characters, each once, one voter at least', () => {
@@ -188,7 +189,7 @@ describe('a message of Raft at the door', () => {
         {
           index: 4,
           term: 2,
-          payload: { kind: 'configuration', configuration: { voters, learners }, data: '' },
+          payload: { kind: 'configuration', configuration: { voters, outgoing: [], learners }, data: '' },
         },
       ]);
     expect(change(['a'.repeat(64)], ['b'])).not.toBeNull();
@@ -221,20 +222,6 @@ describe('a message of Raft at the door', () => {
     expect(change([''])).toBeNull();
     expect(change('c')).toBeNull();
     expect(change(Array.from({ length: 1_001 }, (_, n) => `n${n}`))).toBeNull();
-  });
-
-  it('reads what versions before joint configurations and transfers wrote', () => {
-    const entry = {
-      index: 4,
-      term: 2,
-      payload: { kind: 'configuration', configuration: { voters: ['a'], learners: ['b'] }, data: '' },
-    };
-    expect(append1([entry])).toMatchObject({
-      entries: [{ payload: { configuration: { voters: ['a'], outgoing: [], learners: ['b'] } } }],
-    });
-    expect(parseRaftMessage({ type: 'vote', term: 1, lastIndex: 2, lastTerm: 1 })).toMatchObject({
-      transfer: false,
-    });
   });
 
   it('leaves behind what it does not know, however deep', () => {
