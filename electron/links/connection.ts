@@ -1,7 +1,7 @@
 /** One TLS socket with frames on it: batching, a bounded backlog, and noticing that nobody is there. */
 import type { TLSSocket } from 'node:tls';
 import { plainHost } from './address.ts';
-import { encodeFrame, FrameDecoder, type FrameFault, FrameReader } from './frames.ts';
+import { decodeBody, encodeFrame, type FrameFault, FrameReader } from './frames.ts';
 import { MAX_HELLO_BYTES } from './hello.ts';
 
 export type ConnectionFault =
@@ -44,8 +44,6 @@ const TURN_BYTES = 64 * 1024;
 const TURN_MS = 1;
 /** A frame of its own that says nothing: shows the other side that this one lives. */
 const PING = encodeFrame(null);
-/** One for all connections. */
-const decoder = new FrameDecoder();
 
 /** `leaving`: of no use any more, but its last frame is under way. */
 type State = 'securing' | 'greeting' | 'open' | 'leaving' | 'closed';
@@ -222,7 +220,7 @@ export class Connection {
 
   /** Hands one frame on; false once nothing more is wanted. */
   #take(body: Uint8Array): boolean {
-    const decoded = decoder.decode(body);
+    const decoded = decodeBody(body);
     if (!decoded.ok) {
       this.#fail('undecodable frame');
     } else if (this.#state === 'greeting') {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
-import { decodeBody, encodeFrame, FrameDecoder, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
+import { decodeBody, encodeFrame, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
 import { MAX_DEPTH, MAX_VALUES } from './scan.ts';
 
 /** What links carry. */
@@ -162,28 +162,6 @@ describe('a reader of frames', () => {
       (body) => seen.push(body[0] ?? 0) < 2,
     );
     expect({ seen, fault }).toEqual({ seen: [1, 2], fault: null });
-  });
-});
-
-describe('a decoder', () => {
-  it('says of every body what it says alone, whatever came before', () => {
-    const body = fc.oneof(value.map(bodyOf), fc.uint8Array({ maxLength: 3 }));
-    fc.assert(
-      fc.property(fc.array(fc.tuple(body, fc.boolean()), { maxLength: 8 }), (drawn) => {
-        const decoder = new FrameDecoder();
-        for (const one of drawn.flatMap(([bytes, twice]) =>
-          twice ? [bytes, Uint8Array.from(bytes)] : [bytes],
-        ))
-          expect(decoder.decode(one)).toEqual(decodeBody(one));
-      }),
-    );
-  });
-
-  it('reads a short body that comes again at once no second time, and holds on to no long one', () => {
-    const decoder = new FrameDecoder();
-    const [short, long] = [{ round: 7 }, { text: 'x'.repeat(200) }];
-    expect(decoder.decode(bodyOf(short))).toBe(decoder.decode(bodyOf(short)));
-    expect(decoder.decode(bodyOf(long))).not.toBe(decoder.decode(bodyOf(long)));
   });
 });
 

@@ -63,25 +63,6 @@ export function decodeBody(body: Uint8Array): Decoded {
   }
 }
 
-/** Longer than what is said at rest, and than an acknowledgement. */
-const SHORT_BYTES = 128;
-
-/** Decodes what comes from one peer after the other: all of them answer a leader in the same bytes, which are read once. */
-export class FrameDecoder {
-  #body: Uint8Array = new Uint8Array();
-  #decoded: Decoded = NOT_DECODABLE;
-
-  /** As `decodeBody`. Nobody changes `body` afterwards, nor the value: the next one may be handed the same. */
-  decode(body: Uint8Array): Decoded {
-    if (body.length > SHORT_BYTES) return decodeBody(body);
-    if (Buffer.compare(body, this.#body) !== 0) {
-      this.#body = body;
-      this.#decoded = decodeBody(body);
-    }
-    return this.#decoded;
-  }
-}
-
 /** What the other side sent cannot be a frame; nothing after it can be trusted either. */
 export type FrameFault = 'empty frame' | 'oversized frame';
 

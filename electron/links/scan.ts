@@ -50,9 +50,9 @@ export function isSound(bytes: Uint8Array): boolean {
   }
 }
 
-type Piece = { kind: 'scalar' | 'string' | 'array' | 'map'; count: number; next: number };
-/** One for all calls: this runs for every value of every frame. */
-const piece: Piece = { kind: 'scalar', count: 0, next: 0 };
+type Piece =
+  | Readonly<{ kind: 'scalar' | 'string'; next: number }>
+  | Readonly<{ kind: 'array' | 'map'; count: number; next: number }>;
 
 /** The header at `at` and what belongs to it (for an array or map only the header), or null. */
 function readPiece(bytes: Uint8Array, at: number): Piece | null {
@@ -105,25 +105,17 @@ function readPiece(bytes: Uint8Array, at: number): Piece | null {
 }
 
 function scalar(bytes: Uint8Array, next: number): Piece | null {
-  if (next > bytes.length) return null;
-  piece.kind = 'scalar';
-  piece.next = next;
-  return piece;
+  return next > bytes.length ? null : { kind: 'scalar', next };
 }
 
 function container(kind: 'array' | 'map', count: number, next: number): Piece {
-  piece.kind = kind;
-  piece.count = count;
-  piece.next = next;
-  return piece;
+  return { kind, count, next };
 }
 
 function text(bytes: Uint8Array, start: number, length: number): Piece | null {
   const end = start + length;
   if (end > bytes.length || !isText(bytes, start, end)) return null;
-  piece.kind = 'string';
-  piece.next = end;
-  return piece;
+  return { kind: 'string', next: end };
 }
 
 /** The decoder takes broken UTF-8 for lone surrogates, which no JSON file could hold faithfully. */
