@@ -4,11 +4,11 @@
  */
 import { causeSaid } from '../shared/contract/troubles.ts';
 import type { Finding } from '../shared/contract/health.ts';
-import type { DeviceDesk } from './http/device-routes.ts';
-import { type Devices, DevicesError, openDevices } from './http/devices.ts';
-import type { CertificateSource } from './http/lan-certificate.ts';
-import { type Lan, startLan } from './http/lan-server.ts';
-import type { Room } from './http/v2/room.ts';
+import type { DeviceDesk } from './http/v2/devices.ts';
+import { type Devices, DevicesError, openDevices } from './http/lan/devices.ts';
+import type { CertificateSource } from './http/lan/certificate.ts';
+import { type Lan, startLan } from './http/lan/server.ts';
+import type { Room } from './http/concurrency-limit.ts';
 import { forDevices } from './device-view.ts';
 import type { LanAddress } from './lan-address.ts';
 import { freeLan, PlaceError } from './places.ts';

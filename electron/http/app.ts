@@ -8,16 +8,20 @@ import { validatorCompiler } from 'fastify-type-provider-zod';
 import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
 import type { Log } from '../viewer/log.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import { validationError, validationFailure } from './check.ts';
-import { acceptOnlyJson, answerUnreadable, ARRIVAL_MS, refuseExpectations } from './door.ts';
-import { refusedFor } from './failures.ts';
-import { pathOf } from './guard.ts';
-import { securityHeaders } from './headers.ts';
-import { answerInOrder } from './pipelining.ts';
-import { problemBody, Refused, refusalBody, unknownRoute } from './refused.ts';
-import { isProxied } from './routes.ts';
-import { leaderOf } from './status.ts';
-import { closeAfterOffers, UpgradingToWebSocket } from './upgrades.ts';
+import { validationError, validationFailure } from './plugins/validation.ts';
+import {
+  acceptOnlyJson,
+  answerUnreadable,
+  ARRIVAL_MS,
+  refuseExpectations,
+  answerInOrder,
+  closeAfterOffers,
+  UpgradingToWebSocket,
+} from './plugins/protocol.ts';
+import { refusedFor } from './error-handler.ts';
+import { pathOf, securityHeaders } from './plugins/security.ts';
+import { problemBody, Refused, refusalBody, unknownRoute } from './errors.ts';
+import { isProxied, leaderOf } from './v1/routes.ts';
 
 /** Eight times the longest body that says anything; reading one of 1 MiB would hold the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;

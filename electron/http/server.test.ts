@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { call, forge, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
-import { UNREAD_MS } from './long-answers.ts';
+import { UNREAD_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
-import { createRoom } from './v2/room.ts';
+import { createRoom } from './concurrency-limit.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {

@@ -5,18 +5,17 @@ import { Troubled, trouble } from '../../shared/contract/troubles.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import type { Log } from '../viewer/log.ts';
 import { closerOf, createApp, MAX_CONNECTIONS, portOf } from './app.ts';
-import { registerConsole } from './console.ts';
-import { type DeviceDesk, registerDevices } from './device-routes.ts';
-import { claimOf, loopbackSite, refusalOf } from './guard.ts';
-import { securityHeaders } from './headers.ts';
-import { registerMembership } from './membership-routes.ts';
-import { refuseUnknownMethods } from './methods.ts';
-import { Refused } from './refused.ts';
-import { registerV1 } from './routes.ts';
-import { registerMetrics } from './metrics.ts';
-import { serveSockets } from './socket.ts';
-import type { Room } from './v2/room.ts';
-import { registerV2 } from './v2/register.ts';
+import { registerConsole } from './plugins/static-files.ts';
+import { type DeviceDesk, registerDevices } from './v2/devices.ts';
+import { claimOf, loopbackSite, refusalOf, securityHeaders } from './plugins/security.ts';
+import { registerMembership } from './v2/membership.ts';
+import { refuseUnknownMethods } from './plugins/protocol.ts';
+import { Refused } from './errors.ts';
+import { registerV1 } from './v1/routes.ts';
+import { registerMetrics } from './plugins/metrics.ts';
+import { serveSockets } from './plugins/websocket.ts';
+import type { Room } from './concurrency-limit.ts';
+import { registerV2 } from './v2/routes.ts';
 
 /** HTTP could not be served; the message is one sentence for the user. */
 export class ListenError extends Troubled {

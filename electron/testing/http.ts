@@ -2,7 +2,7 @@
 import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../http/server.ts';
 import type { Http } from '../http/server.ts';
-import { createRoom } from '../http/v2/room.ts';
+import { createRoom } from '../http/concurrency-limit.ts';
 import { createSolo } from './solo.ts';
 import type { Solo } from './solo.ts';
 

@@ -5,10 +5,10 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
-import { type Devices, openDevices } from '../http/devices.ts';
-import { type LanCertificate, ownCertificate } from '../http/lan-certificate.ts';
-import { type Lan, type LanOptions, startLan } from '../http/lan-server.ts';
-import { createRoom } from '../http/v2/room.ts';
+import { type Devices, openDevices } from '../http/lan/devices.ts';
+import { type LanCertificate, ownCertificate } from '../http/lan/certificate.ts';
+import { type Lan, type LanOptions, startLan } from '../http/lan/server.ts';
+import { createRoom } from '../http/concurrency-limit.ts';
 import { createSolo, type Solo } from './solo.ts';
 
 export type ServedLan = Readonly<{

@@ -4,7 +4,7 @@ import { Duplex } from 'node:stream';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
 import type { TLSSocket } from 'node:tls';
 import fc from 'fast-check';
-import { MAX_PIPELINED } from '../http/pipelining.ts';
+import { MAX_PIPELINED } from '../http/plugins/protocol.ts';
 
 const record = (type: number, length: number) =>
   Buffer.concat([Buffer.from([type, 3, 3, length >> 8, length & 255]), Buffer.alloc(length)]);

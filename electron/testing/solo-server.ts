@@ -5,7 +5,7 @@
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { startHttp } from '../http/server.ts';
-import { createRoom } from '../http/v2/room.ts';
+import { createRoom } from '../http/concurrency-limit.ts';
 import { Mode } from '../../shared/contract/health.ts';
 import { sampleShop } from '../../shared/domain/sample.ts';
 import { createSolo } from './solo.ts';

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createSolo, type Solo } from '../../testing/solo.ts';
 import type { ChangeBatch } from '../../workstation-interface.ts';
 import { MAX_UNSENT_BYTES, streamEvents } from './event-stream.ts';
-import { History } from './history.ts';
+import { History } from './change-buffer.ts';
 import { EventClient } from './testing/event-client.ts';
 import { soon } from './testing/soon.ts';
 

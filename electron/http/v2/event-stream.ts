@@ -2,7 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import type { Log } from '../../viewer/log.ts';
 import { ownTurn } from '../../viewer/turns.ts';
-import type { History } from './history.ts';
+import type { History } from './change-buffer.ts';
 
 /** A client that is up to date and then leaves more than this lying is cut off. */
 export const MAX_UNSENT_BYTES = 1024 * 1024;

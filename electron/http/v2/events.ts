@@ -3,11 +3,11 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Log } from '../../viewer/log.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { Refused } from '../refused.ts';
-import type { ZodApp } from '../check.ts';
+import { Refused } from '../errors.ts';
+import type { ZodApp } from '../plugins/validation.ts';
 import { Consistency, upToDate } from '../consistency.ts';
 import { streamEvents } from './event-stream.ts';
-import { History, type HistoryLimits } from './history.ts';
+import { History, type HistoryLimits } from './change-buffer.ts';
 import { mediaResponse, problems } from './schemas.ts';
 
 export const MAX_STREAMS = 32;

@@ -1,27 +1,130 @@
-/** The story as examples: each answer is what the domain's own rules say, so that none can be out of date. */
+/** The OpenAPI examples, at least one per command. Responses come from the real command handlers, so they stay current. */
 import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
+import { type CommandInput, type CommandType, CommandSchema } from '../../../shared/domain/commands.ts';
 import { Tables } from '../../../shared/domain/tables.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import type { Example } from '../openapi.ts';
-import { problemBody } from '../refused.ts';
-import { refusedBy } from './refuse.ts';
+import { problemBody } from '../errors.ts';
+import type { Example } from '../plugins/openapi.ts';
+import { refusedBy } from './errors.ts';
 import { StockQuery, tellStock } from './stock.ts';
-import { type Look, type Step, STORY, type Whole } from './story.ts';
 import { answerOf, commandOf, placeOf } from './writes.ts';
 
-/** When the story begins: a working day. */
+/** A request to a command's own route. `id` is the path parameter. */
+type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
+/** A step that goes through `POST /commands`. */
+type CommandStep = Readonly<{ summary: string; command: CommandInput }>;
+/** A query of `GET /stock`. */
+type StockStep = Readonly<{ summary: string; stock: Readonly<Record<string, string>> }>;
+
+const F = 'F-0001';
+const [FIRST, SECOND] = ['S-0001', 'S-0002'];
+const [JOB, LIKE_IT] = ['J-0001', 'J-0002'];
+const MACHINE = 'MK4S-1';
+
+const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
+  summary,
+  type,
+  id,
+  body,
+});
+const create = (type: CommandType, body: object, summary: string): Step => ({ summary, type, body });
+
+const product = {
+  ...{ maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' },
+  ...{ netMg: 1_000_000, emptyReelMg: 201_000, priceCents: 2_999 },
+};
+
+const STEPS: readonly (Step | CommandStep | StockStep)[] = [
+  create('filament.create', product, 'Add a filament with a generated ID.'),
+  step('filament.edit', F, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
+  { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
+  create(
+    'spool.create',
+    { filament: { id: F }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
+    'Add two full spools.',
+  ),
+  step('spool.edit', FIRST, { lot: '2026-17' }, 'Set a lot number.'),
+  create(
+    'printer.create',
+    { id: MACHINE, maker: 'Prusa', model: 'MK4S', nozzlesUm: [400], group: 'Window' },
+    'Add a printer with a 0.4 mm nozzle.',
+  ),
+  step('printer.edit', MACHINE, { plate: 'Textured', tags: ['enclosed'] }, 'Set the build plate and a tag.'),
+  step('spool.move', FIRST, { printer: MACHINE, slot: 1 }, 'Load a spool into slot 1.'),
+  step(
+    'spool.weigh',
+    FIRST,
+    { grossMg: 1_101_000, note: 'opened' },
+    'Record a gross weight that leaves 900 g of filament.',
+  ),
+  create(
+    'job.create',
+    { file: 'bracket.gcode', weightMg: 120_000, material: 'PETG', copies: 3, customer: 'Ada Lovelace' },
+    'Queue three copies for any PETG spool and any suitable printer.',
+  ),
+  { summary: 'The job has reserved part of the stock.', stock: { material: 'PETG' } },
+  step('job.repeat', JOB, { copies: 1 }, 'Queue one more copy as a separate job.'),
+  step('job.edit', LIKE_IT, { note: 'without supports' }, 'Add a note.'),
+  step('job.move', LIKE_IT, { before: JOB }, 'Move the new job ahead of the first.'),
+  step('job.hold', LIKE_IT, { held: true }, 'Put it on hold.'),
+  step('job.start', JOB, { printer: MACHINE }, 'Start the first copy on the matching spool.'),
+  step('job.changeSpool', JOB, { spool: SECOND, usedMg: 40_000 }, 'Switch spools after 40 g.'),
+  step('job.finish', JOB, {}, 'Finish the copy with the planned usage.'),
+  {
+    summary: 'Rejected: the build plate has not been cleared.',
+    command: { type: 'job.start', id: JOB, printer: MACHINE },
+  },
+  step('printer.clear', MACHINE, {}, 'Clear the build plate.'),
+  { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: MACHINE } },
+  step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
+  step('job.cancel', LIKE_IT, {}, 'Cancel the other job.'),
+  step('printer.maintain', MACHINE, { on: true }, 'Turn maintenance mode on.'),
+  step('activity.undo', '2', {}, 'Undo the change of the reorder threshold.'),
+  step('spool.retire', SECOND, {}, 'Retire a spool.'),
+  step('spool.restore', SECOND, {}, 'Restore the spool.'),
+  step('printer.retire', MACHINE, {}, 'Retire the printer.'),
+  step('printer.restore', MACHINE, {}, 'Restore the printer.'),
+  {
+    summary: 'Add a filament with a custom ID.',
+    command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
+  },
+  step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
+  step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),
+  {
+    summary: 'Run two commands atomically.',
+    command: {
+      type: 'batch',
+      commands: [
+        { type: 'job.create', id: 'lid', file: 'lid.gcode', weightMg: 30_000, material: 'PETG' },
+        { type: 'job.hold', id: 'lid', held: true },
+      ],
+    },
+  },
+  {
+    summary: 'Rejected as a whole: the printer does not exist.',
+    command: {
+      type: 'batch',
+      commands: [
+        { type: 'job.hold', id: 'lid', held: false },
+        { type: 'printer.clear', id: 'MK3' },
+      ],
+    },
+  },
+  step('filament.retire', F, {}, 'Rejected: the filament still has active spools.'),
+];
+
+/** The time of the first step. */
 const START = Date.UTC(2026, 4, 4, 8);
 const MINUTE = 60_000;
 const ACTOR = { operator: 'Ada', workstation: 'Front desk' };
 
-/** Carries the story out in a shop of its own. The names tell the order. */
+/** Runs the steps against an empty shop. The names sort in execution order. */
 export function examples(): readonly Example[] {
   const tables = new Tables();
   let index = 0;
-  return STORY.map((step, position) => {
+  return STEPS.map((step, position) => {
     const shown = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
-    if ('stock' in step) return { ...shown, ...look(tables, index, step) };
+    if ('stock' in step) return { ...shown, ...stockExample(tables, index, step) };
     index += 1;
     const call = callOf(step);
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
@@ -38,12 +141,12 @@ export function examples(): readonly Example[] {
   });
 }
 
-function look(tables: Tables, index: number, { stock: query }: Look) {
+function stockExample(tables: Tables, index: number, { stock: query }: StockStep) {
   const response = JSON.parse(tellStock(tables, index, StockQuery.parse(query))) as unknown;
   return { method: 'GET', path: '/api/v2/stock', params: {}, query, status: 200, response };
 }
 
-function callOf(step: Step | Whole) {
+function callOf(step: Step | CommandStep) {
   if ('command' in step) {
     const { command } = step;
     const to = { method: 'POST', path: '/api/v2/commands', params: {} };

@@ -6,11 +6,11 @@ import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
 import { exportNow } from '../../viewer/export-now.ts';
 import { gathered } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { bodyOf, breakOffUnread, whenOver } from '../long-answers.ts';
-import { Refused } from '../refused.ts';
-import type { ZodApp } from '../check.ts';
+import { bodyOf, breakOffUnread, whenOver } from '../responses.ts';
+import { Refused } from '../errors.ts';
+import type { ZodApp } from '../plugins/validation.ts';
 import { upToDate } from '../consistency.ts';
-import { createRoom } from './room.ts';
+import { createRoom } from '../concurrency-limit.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 /** So many at a time at each door: while one is under way, every change also keeps for it what was there before. */

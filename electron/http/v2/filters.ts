@@ -4,7 +4,7 @@ import type { KindName } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
 import { JOB_STATUSES, PRINTER_STATES } from '../../../shared/domain/model.ts';
 import { sameText } from '../../../shared/domain/text.ts';
-import type { Records } from './kinds.ts';
+import type { Records } from './collections.ts';
 
 type Query = Readonly<Record<string, string | undefined>>;
 type Field<E> = Readonly<{

@@ -7,7 +7,7 @@ import { Problem } from '../../../shared/contract/problem.ts';
 import { Rehearsal } from '../../../shared/transfer/rehearsal.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import { call, forge, type Served, serveSolo } from '../../testing/http.ts';
-import { createRoom, MAX_IMPORTS } from './room.ts';
+import { createRoom, MAX_IMPORTS } from '../concurrency-limit.ts';
 import { soon } from './testing/soon.ts';
 
 let served: Served;

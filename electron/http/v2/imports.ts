@@ -12,10 +12,10 @@ import { kindSteps } from '../../../shared/transfer/file.ts';
 import { planFile, toldOf } from '../../viewer/plan-file.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { whenOver } from '../long-answers.ts';
-import { Refused } from '../refused.ts';
-import { bringIn } from './import-once.ts';
-import type { Room } from './room.ts';
+import { whenOver } from '../responses.ts';
+import { Refused } from '../errors.ts';
+import { bringIn } from './idempotent-import.ts';
+import type { Room } from '../concurrency-limit.ts';
 import { keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
 const TYPES = ['text/csv', 'application/json', 'application/octet-stream'];

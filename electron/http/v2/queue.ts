@@ -6,10 +6,9 @@ import type { Misfit } from '../../../shared/domain/fit.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type Waiting, waitingJobs } from '../../../shared/domain/suggest.ts';
 import { inSlices } from '../../viewer/slices.ts';
-import { badCursor, decode } from './cursor.ts';
-import { USUAL } from './list.ts';
-import { queue as order } from './order.ts';
-import { Page } from './page.ts';
+import { badCursor, decode, Page } from './pagination/page.ts';
+import { USUAL } from './pagination/list.ts';
+import { queue as order } from './pagination/order.ts';
 
 const LIST = 'queue';
 

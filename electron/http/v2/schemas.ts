@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { Id, line } from '../../../shared/domain/text.ts';
 import { Consistency } from '../consistency.ts';
-import { Refused } from '../refused.ts';
+import { Refused } from '../errors.ts';
 
 export const IdParams = z.object({ id: Id });
 export const ReadQuery = z.strictObject({ consistency: Consistency });

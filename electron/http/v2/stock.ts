@@ -2,11 +2,10 @@
 import { z } from 'zod';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
 import { type FilamentStock, isToBuy, stockOf } from '../../../shared/domain/stock.ts';
-import { badCursor, decode } from './cursor.ts';
+import { badCursor, decode, Page } from './pagination/page.ts';
 import { filterOf, filterShape } from './filters.ts';
-import { PAGING, USUAL } from './list.ts';
-import { STAGES } from './order.ts';
-import { Page } from './page.ts';
+import { PAGING, USUAL } from './pagination/list.ts';
+import { STAGES } from './pagination/order.ts';
 
 const LIST = 'stock';
 const [order] = STAGES.filaments;

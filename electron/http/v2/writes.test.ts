@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { call, forge, recordsOf, serveSolo, type Served, write } from '../../testing/http.ts';
 import { UnknownOutcome } from '../../workstation-interface.ts';
-import { refusedBy } from './refuse.ts';
+import { refusedBy } from './errors.ts';
 
 let served: Served;
 beforeEach(async () => {

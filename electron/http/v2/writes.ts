@@ -16,11 +16,10 @@ import {
 import type { State } from '../../../shared/domain/model.ts';
 import { abridged } from '../../viewer/abridged.ts';
 import type { Workstation } from '../../workstation-interface.ts';
-import { invalidRequest, type ZodApp } from '../check.ts';
-import { locationOf, PATH_OF, recordOf } from './kinds.ts';
-import { refusedBy } from './refuse.ts';
+import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
+import { locationOf, PATH_OF, recordOf } from './collections.ts';
+import { refusedBy } from './errors.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
-import { SUMMARIES } from './summaries.ts';
 
 const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
   'filament.create',
@@ -136,3 +135,33 @@ export function registerWrites(app: ZodApp, workstation: Workstation): void {
 function withoutField({ shape }: z.ZodObject, field: string): z.ZodObject {
   return z.object(Object.fromEntries(Object.entries(shape).filter(([name]) => name !== field)));
 }
+
+const SUMMARIES: Readonly<Record<CommandType, string>> = {
+  'filament.create': 'Add a filament product.',
+  'filament.edit': 'Update a filament.',
+  'filament.retire': 'Retire a filament that has no active spools.',
+  'filament.restore': 'Restore a retired filament.',
+  'spool.create': 'Add one or more spools, and their filament product if that is new.',
+  'spool.edit': 'Update a spool.',
+  'spool.weigh': 'Record the gross weight (grossMg) or the remaining filament (remainingMg) of a spool.',
+  'spool.move': 'Load a spool into a printer slot, or move it to a storage location.',
+  'spool.retire': 'Retire a spool that has no reservations.',
+  'spool.restore': 'Restore a retired spool.',
+  'printer.create': 'Add a printer.',
+  'printer.edit': 'Update a printer.',
+  'printer.clear': 'Mark the build plate as clear.',
+  'printer.maintain': 'Turn maintenance mode on or off.',
+  'printer.retire': 'Retire a printer that has no open jobs.',
+  'printer.restore': 'Restore a retired printer.',
+  'job.create': 'Add a job to the queue and reserve its filament.',
+  'job.repeat': 'Duplicate a job. `id` in the body is the ID of the new job.',
+  'job.edit': 'Update a job. Its filament settings cannot change while it is printing.',
+  'job.move': 'Move a job ahead of another, or to the end of its priority group (before: null).',
+  'job.hold': 'Put a job on hold, or release it.',
+  'job.start': 'Start printing a copy. Specify the printer and spool if the job does not determine them.',
+  'job.changeSpool': 'Switch to another spool during a print.',
+  'job.finish': 'Mark a copy as done and deduct the filament used.',
+  'job.fail': 'Mark a copy as failed. With `retry`, it is queued again.',
+  'job.cancel': 'Cancel a job and its running prints.',
+  'activity.undo': 'Undo an entry of the activity log.',
+};

@@ -1,0 +1,43 @@
+/** The door for devices in Electron's runtime, whose TLS tells of errors that Node's keeps to itself. */
+import { once } from 'node:events';
+import { connect as connectTcp } from 'node:net';
+import { join } from 'node:path';
+import { Duplex } from 'node:stream';
+import { connect } from 'node:tls';
+import { expect, it, onTestFinished } from 'vitest';
+import { ELECTRON } from '../../testing/app-process.ts';
+import { freePorts } from '../../testing/free-ports.ts';
+import { DIST } from '../../testing/run-entry.ts';
+import { startShop } from '../../testing/shop-processes.ts';
+
+const BROKEN_RECORD = Buffer.concat([Buffer.from([23, 3, 3, 0, 30]), Buffer.alloc(30)]);
+
+it('bears a CONNECT with a broken record of TLS right behind it', async () => {
+  const runtime = process.env[ELECTRON];
+  if (runtime === undefined) throw new Error(`${ELECTRON} names no Electron`);
+  const [port = 0] = await freePorts(1);
+  const shop = await startShop({
+    workstations: 1,
+    runtime,
+    program: () => join(DIST, 'node', 'headless.js'),
+    env: () => ({ ELECTRON_RUN_AS_NODE: '1' }),
+    flags: () => ['--lan-http', `127.0.0.1:${port}`],
+  });
+  onTestFinished(() => shop.stopAll());
+
+  const socket = connectTcp(port, '127.0.0.1').on('error', () => undefined);
+  let behind = Buffer.alloc(0);
+  const line = new Duplex({
+    read: () => undefined,
+    write: (chunk: Buffer, _encoding, done) => void socket.write(Buffer.concat([chunk, behind]), done),
+  });
+  socket.on('data', (chunk) => line.push(chunk));
+  const tls = connect({ socket: line, maxVersion: 'TLSv1.2', rejectUnauthorized: false });
+  await once(tls, 'secureConnect');
+  behind = BROKEN_RECORD;
+  tls.on('error', () => undefined).write('CONNECT a:1 HTTP/1.1\r\nHost: a\r\n\r\n');
+  await new Promise((resolve) => socket.on('close', resolve));
+
+  expect((await fetch(`${shop.url(1)}/NodeStatus`)).status).toBe(200);
+  expect(shop.isRunning(1)).toBe(true);
+});

@@ -1,0 +1,154 @@
+/**
+ * Where a browser on the LAN gets in: a page that takes the token from the address's `#…`, which browsers send to
+ * nobody, or from whoever pastes it, and exchanges it for a cookie that no script can read.
+ */
+import type { FastifyReply } from 'fastify';
+import { z } from 'zod';
+import { type Language, speechFor } from '../../../shared/words/language.ts';
+import { createWords, type Words } from '../../../shared/words/words.ts';
+import type { Access } from './auth.ts';
+import type { ZodApp } from '../plugins/validation.ts';
+import { pathOf } from '../plugins/security.ts';
+
+export const PAGE_PATH = '/device';
+const SCRIPT_PATH = '/device/page.js';
+const SESSION_PATH = '/device/session';
+
+const Token = z.strictObject({ token: z.string().min(1).max(256) });
+
+/** Whether somebody may ask for it without a token: what is needed to show one. */
+export function isOpenToAll(method: string, url: string): boolean {
+  const path = pathOf(url);
+  if (method === 'GET' || method === 'HEAD') return path === PAGE_PATH || path === SCRIPT_PATH;
+  return method === 'POST' && path === SESSION_PATH;
+}
+
+export function registerDevicePage(app: ZodApp, access: Access): void {
+  app.get(PAGE_PATH, (_request, reply) => sendPage(reply));
+  app.get(SCRIPT_PATH, (_request, reply) =>
+    reply.type('text/javascript; charset=utf-8').header('cache-control', 'no-store').send(SCRIPT),
+  );
+  app.get(SESSION_PATH, (_request, reply) => reply.code(204).header('cache-control', 'no-store').send());
+  app.post(SESSION_PATH, { bodyLimit: 1024, schema: { body: Token } }, (request, reply) => {
+    const { token } = request.body;
+    access.exchange(token, request.raw);
+    return reply
+      .code(204)
+      .headers({ 'cache-control': 'no-store', 'set-cookie': access.cookieFor(token) })
+      .send();
+  });
+}
+
+/** The page in the language of whoever asks, with whatever status and headers the reply has already. */
+export function sendPage(reply: FastifyReply): FastifyReply {
+  const tags = acceptedLanguages(reply.request.headers['accept-language']);
+  return reply
+    .type('text/html; charset=utf-8')
+    .header('cache-control', 'no-store')
+    .send(pageFor(speechFor('system', tags).language));
+}
+
+const pages = new Map<Language, string>();
+
+/** Made once: anybody on the LAN may ask for it. */
+function pageFor(language: Language): string {
+  const page = pages.get(language) ?? pageIn(createWords({ language, locale: language }));
+  pages.set(language, page);
+  return page;
+}
+
+/** `de-AT;q=0.8, en` → `en, de-AT`: BCP 47 tags, the most wanted first. */
+function acceptedLanguages(header = ''): readonly string[] {
+  const weighed = header
+    .split(',')
+    .slice(0, MAX_LANGUAGES)
+    .map((part) => {
+      const [tag = '', ...more] = part.split(';').map((piece) => piece.trim());
+      const weight = more.find((piece) => piece.startsWith('q='))?.slice(2);
+      return { tag, weight: weight === undefined ? 1 : Number(weight) };
+    });
+  return weighed
+    .filter(({ weight }) => weight > 0)
+    .toSorted((one, other) => other.weight - one.weight)
+    .map(({ tag }) => tag);
+}
+
+/** Nobody reads more. */
+const MAX_LANGUAGES = 20;
+
+/** What the catalogue says, fit for HTML and its attributes: it has no text of a user's. */
+const pageIn = ({ t, language }: Words): string => `<!doctype html>
+<html lang="${language}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="referrer" content="no-referrer">
+<title>${t('device.title')}</title>
+<style>
+:root { color-scheme: light dark; }
+body { font: 1rem/1.5 system-ui, sans-serif; max-width: 36rem; margin: 12vh auto; padding: 0 1rem; }
+input, button { font: inherit; padding: 0.4rem 0.6rem; }
+input { width: 100%; box-sizing: border-box; margin: 0.25rem 0 0.75rem; }
+code { font-size: 0.95em; }
+</style>
+</head>
+<body>
+<main>
+<h1>${t('device.heading')}</h1>
+<p>${t('device.explained', { command: '<code>printraft devices add NAME</code>' })}</p>
+<p role="status" id="said" data-moment="${t('device.moment')}" data-silent="${t('device.silent')}" data-401="${t('device.unknown')}" data-429="${t('device.tooMany')}"></p>
+<form method="post" action="${SESSION_PATH}">
+<label for="token">${t('device.token')}</label>
+<input id="token" name="token" type="password" autocomplete="off" required maxlength="256">
+<button>${t('device.submit')}</button>
+</form>
+<noscript><p>${t('device.noScript')}</p></noscript>
+</main>
+<script src="${SCRIPT_PATH}"></script>
+</body>
+</html>
+`;
+
+const SCRIPT = `'use strict';
+(() => {
+  const said = document.getElementById('said');
+  const say = (text) => { said.textContent = text; };
+  const enter = () => location.replace('/');
+
+  async function exchange(token) {
+    say(said.dataset.moment);
+    try {
+      const answer = await fetch('${SESSION_PATH}', {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ token }),
+      });
+      if (answer.ok) enter();
+      else say(said.dataset[answer.status] ?? (await answer.json()).error);
+    } catch {
+      say(said.dataset.silent);
+    }
+  }
+
+  const match = /^#token=(.+)$/.exec(location.hash);
+  if (match !== null) {
+    // Before anything else: out of the address bar and the history.
+    history.replaceState(null, '', location.pathname);
+    exchange(match[1]);
+  } else if (sessionStorage.getItem('printraft-entered') === null) {
+    // Whoever follows a link from elsewhere comes without the cookie; from here it is sent. Once, not for ever.
+    fetch('${SESSION_PATH}').then((answer) => {
+      if (!answer.ok) return;
+      sessionStorage.setItem('printraft-entered', 'yes');
+      enter();
+    }, () => undefined);
+  } else sessionStorage.removeItem('printraft-entered');
+
+  document.querySelector('form').addEventListener('submit', (event) => {
+    event.preventDefault();
+    const field = document.getElementById('token');
+    exchange(field.value.trim().replace(/^.*#token=/, ''));
+    field.value = '';
+  });
+})();
+`;

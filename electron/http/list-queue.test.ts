@@ -1,0 +1,137 @@
+/** Calls for lists that come faster than they are made, whose callers give up, or do not read. */
+import { once } from 'node:events';
+import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createSwitchboard } from '../switchboard.ts';
+import { call, serveSolo } from '../testing/http.ts';
+import { createSolo } from '../testing/solo.ts';
+import { ownTurn } from '../viewer/turns.ts';
+import { Unavailable } from '../workstation-interface.ts';
+import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-queue.ts';
+import { Refused } from './errors.ts';
+import { soon } from './v2/testing/soon.ts';
+
+/** More than the buffers of a connection take. */
+const LARGE = Buffer.alloc(30e6);
+
+/** Nothing of the answer is read. */
+const ask = (url: string): ClientRequest =>
+  get(url, { agent: false }, () => undefined).on('error', () => undefined);
+
+/** A server whose lists, one for each path, are made when the test says so. */
+async function slowLists(unreadMs?: number) {
+  const workstation = createSwitchboard(createSolo());
+  const enqueue = createListQueue(workstation, unreadMs);
+  const begun = new Map<string, (text: string | Buffer) => void>();
+  const server = createServer(({ url = '' }, response) => {
+    enqueue(response, () => new Promise<string | Buffer>((made) => begun.set(url.slice(1), made))).then(
+      (text) => response.end(text),
+      (cause: unknown) =>
+        cause instanceof Refused
+          ? response.writeHead(cause.status, cause.headers).end()
+          : response.writeHead(cause instanceof Unavailable ? 503 : 500).end(),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const caller = async (name: string) => {
+    const request = ask(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${name}`);
+    const answered = new Promise<IncomingMessage>((resolve) => request.once('response', resolve));
+    const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
+    await ownTurn();
+    return { request, answered, giveUp: () => (request.destroy(), once(response, 'close')) };
+  };
+  const first = await caller('first');
+  for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);
+  await soon(() => begun.size).toBe(MAX_LISTS);
+  return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
+}
+
+it('only so many lists are made at a time, the others in the order of their calls', async () => {
+  const { begun, caller, later } = await slowLists();
+  for (const name of ['a', 'b']) await caller(name);
+  expect(later()).toEqual([]);
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['a']);
+  begun.get('a')?.('[]');
+  await soon(later).toEqual(['a', 'b']);
+});
+
+it('none is made for who gave up waiting', async () => {
+  const { begun, caller, later } = await slowLists();
+  await (await caller('a')).giveUp();
+  await caller('b');
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['b']);
+});
+
+it('returns 503 while the queue is full, and accepts requests again once a client leaves', async () => {
+  const { begun, caller, later } = await slowLists();
+  const queued = [];
+  for (let n = 0; n < MAX_QUEUED; n++) queued.push(await caller('queued'));
+  const { answered } = await caller('rejected');
+  expect(await answered).toMatchObject({ statusCode: 503, headers: { 'retry-after': '1' } });
+  await queued.pop()?.giveUp();
+  await caller('accepted');
+  await Promise.all(queued.map(({ giveUp }) => giveUp()));
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['accepted']);
+});
+
+it('one that is being made keeps its place when its caller gives up', async () => {
+  const { begun, caller, first, later } = await slowLists();
+  await first.giveUp();
+  await caller('a');
+  await ownTurn();
+  expect(later()).toEqual([]);
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['a']);
+});
+
+it('none is made of other records than it was asked of, as when the workstation has left its shop', async () => {
+  const { workstation, begun, caller, later } = await slowLists();
+  const answered = once((await caller('before')).request, 'response');
+  workstation.connect(createSolo());
+  await caller('after');
+  begun.get('first')?.('[]');
+  await soon(later).toEqual(['after']);
+  expect(await answered).toMatchObject([{ statusCode: 503 }]);
+});
+
+it('one that nobody reads is broken off, and leaves its place then', async () => {
+  const { begun, caller, first, later } = await slowLists(300);
+  await caller('a');
+  begun.get('first')?.(LARGE);
+  const [response] = (await once(first.request, 'response')) as [IncomingMessage];
+  await soon(later).toEqual(['a']);
+  await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
+});
+
+it('where nobody reads any of them, who waits does so for seconds only', async () => {
+  const { begun, caller, later } = await slowLists();
+  for (const made of begun.values()) made(LARGE);
+  await caller('a');
+  await expect.poll(later, { timeout: 10_000 }).toEqual(['a']);
+});
+
+describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock'])('%s', (path) => {
+  it('is not made for callers that gave up before the workstation was up to date, nor do they keep a place', async () => {
+    const served = await serveSolo();
+    onTestFinished(() => served.http.close());
+    const barriers: (() => void)[] = [];
+    vi.spyOn(served.solo, 'barrier').mockImplementation(() => new Promise((pass) => barriers.push(pass)));
+    const requests = Array.from({ length: 2 * MAX_LISTS }, () => ask(served.url + path));
+    await soon(() => barriers.length).toBe(requests.length);
+    for (const request of requests) request.destroy();
+    // Once this is answered, the server has seen those go.
+    await call(served, 'GET', '/peers');
+    const { shop } = served.solo;
+    const looks = vi.fn(() => shop);
+    Object.defineProperty(served.solo, 'shop', { get: looks });
+    for (const pass of barriers) pass();
+    expect((await call(served, 'GET', `${path}?consistency=local`)).status).toBe(200);
+    expect(looks).toHaveBeenCalledOnce();
+    expect(served.logged).toEqual([]);
+  });
+});

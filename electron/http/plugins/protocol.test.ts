@@ -1,0 +1,129 @@
+/** What programs do with a connection besides one plain request after the other. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { call, forge, type Served, serveSolo } from '../../testing/http.ts';
+import { ownTurn } from '../../viewer/turns.ts';
+import { MAX_PIPELINED } from './protocol.ts';
+
+let served: Served;
+beforeEach(async () => {
+  served = await serveSolo();
+});
+afterEach(() => served.http.close());
+
+function request(line: string, headers: Readonly<Record<string, string>> = {}, body = ''): string {
+  const all = { host: `localhost:${served.port}`, 'content-length': body.length, ...headers };
+  const head = Object.entries(all).map(([name, value]) => `${name}: ${value}\r\n`);
+  return `${line} HTTP/1.1\r\n${head.join('')}\r\n${body}`;
+}
+
+function send(...requests: readonly string[]): Socket {
+  const socket = connect({ port: served.port, host: '127.0.0.1', allowHalfOpen: true });
+  onTestFinished(() => void socket.destroy());
+  socket.on('error', () => undefined).write(requests.join(''));
+  return socket;
+}
+
+/** By the server, in good order or not. */
+const ended = (socket: Socket) =>
+  new Promise((resolve) => socket.resume().on('end', resolve).on('close', resolve));
+
+const JSON_TYPE = { 'content-type': 'application/json' };
+const printer = (id: string) => JSON.stringify({ id, company: 'Prusa', model: 'MK4' });
+const ids = (count: number) => Array.from({ length: count }, (_, n) => `P${n}`);
+const adding = (id: string) => request('POST /api/v1/printers', JSON_TYPE, printer(id));
+
+describe('requests that do not wait for the answers before them', () => {
+  it('are carried out and answered in their order', async () => {
+    const all = ids(MAX_PIPELINED);
+    const answers = await text(
+      send(...all.map(adding), request('GET /api/v1/printers', { connection: 'close' })),
+    );
+    const [last = '', ...others] = answers.split('HTTP/1.1 ').slice(1).reverse();
+    expect(others.map((answer) => answer.slice(0, 3))).toEqual(all.map(() => '201'));
+    expect(all.filter((id) => !last.includes(`"${id}"`))).toEqual([]);
+  });
+
+  it('end their connection where they are too many, and none of those that waited is carried out', async () => {
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(adding)));
+    expect(served.solo.shop.printers.size).toBe(0);
+  });
+
+  it.each([
+    ['an unreadable path', () => request('GET /%zz')],
+    ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
+  ])('count, and are answered in their turn, with %s too', async (_what, refused) => {
+    const few = await text(send(refused(), refused(), request('GET /peers', { connection: 'close' })));
+    expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
+    await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(refused)));
+  });
+
+  it('are read no further then, and the first of them lets go of what it holds', async () => {
+    const read = vi.fn();
+    subscribe('http.server.request.start', read);
+    onTestFinished(() => void unsubscribe('http.server.request.start', read));
+    const events = request('GET /api/v2/events');
+    await ended(send(events.repeat(500)));
+    expect(read).toHaveBeenCalledTimes(1 + MAX_PIPELINED + 1);
+    for (let n = 0; n < 40; n += 1) await ended(send(events.repeat(500)));
+    expect(String(await once(send(events), 'data'))).toMatch(/^HTTP\/1.1 200/);
+  });
+
+  it('keep no room for files or streams from others, once their connection is gone', async () => {
+    const [path, type, file] = [
+      '/api/v2/import/printers?dryRun=true',
+      { 'content-type': 'text/csv' },
+      'ID\n',
+    ];
+    const events = request('GET /api/v2/events');
+    const imports = ids(3).map(() => request(`POST ${path}`, type, file));
+    const socket = send(events, ...imports, ...ids(40).map(() => events));
+    await once(socket, 'data');
+    socket.destroy();
+    expect((await call(served, 'POST', path, file, type)).status).toBe(200);
+    expect(String(await once(send(events), 'data'))).toMatch(/^HTTP\/1.1 200/);
+  });
+});
+
+describe('an upgrade', () => {
+  it('to another protocol than WebSocket is ignored', async () => {
+    const offer = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
+    const added = await forge(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
+    expect(added.status).toBe(201);
+    expect((await forge(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
+  });
+
+  it('that is ignored is the last request of its connection: no body behind it is taken for one', async () => {
+    const smuggled = adding('P1');
+    const carrier = request('POST /elsewhere', { 'content-type': 'text/plain' }, smuggled);
+    const socket = send(
+      request('GET /peers', { connection: 'Upgrade', upgrade: 'h2c' }),
+      carrier.slice(0, -smuggled.length),
+    );
+    expect(String(await once(socket, 'data'))).toMatch(/^connection: close/im);
+    socket.write(smuggled);
+    await ended(socket);
+    expect(served.solo.shop.printers.size).toBe(0);
+  });
+
+  it('that is refused leaves no connection open, whatever its client does', async () => {
+    const socket = send(request('GET /elsewhere', { connection: 'Upgrade', upgrade: 'websocket' }));
+    expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 404/);
+    // Only writing tells whether the other side has let go of it.
+    await vi.waitFor(() => {
+      socket.write('more');
+      expect(socket.destroyed).toBe(true);
+    }, 5_000);
+  });
+});
+
+it('connections that come at once do not wait for a slice of long work each', async () => {
+  const waiting = new Set(ids(64).map(() => send(request('GET /peers'))));
+  for (const socket of waiting) socket.once('data', () => waiting.delete(socket));
+  let slices = 0;
+  for (; waiting.size > 0; slices++) await ownTurn();
+  expect(slices).toBeLessThan(32);
+});

@@ -1,0 +1,126 @@
+/** The console's WebSocket: a viewer's session as JSON text frames at `/console`. */
+import type { IncomingMessage, Server } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { WebSocketServer, type WebSocket } from 'ws';
+import type { Workstation } from '../../workstation-interface.ts';
+import { pathOf } from './security.ts';
+import { readInTurns } from './sliced-reader.ts';
+import type { Log } from '../../viewer/log.ts';
+import { rawRefusal, type Refused, unknownRoute } from '../errors.ts';
+import { createTextViewer, type TextPort } from '../../viewer/text.ts';
+import { MAX_TEXT_LENGTH } from '../../../shared/contract/limits.ts';
+
+const SOCKET_PATH = '/console';
+
+/** A viewer that leaves more than this lying is gone or hostile: its connection is ended. */
+const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
+/** What a frame counts beside its bytes: while it waits, its writes and their callbacks are on the heap. */
+const FRAME_BYTES = 1024;
+/** `drained` waits until at most this much is unsent. */
+const DRAINED_BYTES = 128 * 1024;
+const MAX_SOCKETS = 64;
+const HEARTBEAT_MS = 10_000;
+
+/** Answers upgrades of `server` that `judge` has nothing against. Returns how to end all connections. */
+export function serveSockets(
+  server: Server,
+  judge: (request: IncomingMessage) => Refused | null,
+  workstation: Workstation,
+  build: string,
+  log: Log,
+  heartbeatMs: number = HEARTBEAT_MS,
+): () => void {
+  const sockets = new WebSocketServer({
+    noServer: true,
+    maxPayload: MAX_TEXT_LENGTH,
+    perMessageDeflate: false,
+  });
+
+  /** Whether a socket said anything since the last ping: its pong may lie behind much that is not read yet. */
+  const answered = new WeakMap<WebSocket, boolean>();
+  const open = (socket: WebSocket, stream: Duplex) => {
+    answered.set(socket, true);
+    for (const sign of ['pong', 'message']) socket.on(sign, () => answered.set(socket, true));
+    serve(socket, workstation, build, log);
+    readInTurns(stream);
+  };
+
+  server.on('upgrade', (request: IncomingMessage, stream: Duplex, head: Buffer) => {
+    stream.on('error', () => stream.destroy());
+    if (stream.destroyed) return;
+    const path = pathOf(request.url ?? '/');
+    const refusal = judge(request);
+    // Nobody reads from it any more, so its other side's end would never be seen.
+    const refuse = (answer: string) => stream.end(answer, () => stream.destroy());
+    if (refusal !== null) refuse(rawRefusal(refusal.status, refusal.message, refusal.headers));
+    else if (path !== SOCKET_PATH) refuse(rawRefusal(404, unknownRoute('GET', path)));
+    else if (sockets.clients.size >= MAX_SOCKETS)
+      refuse(rawRefusal(503, 'Too many consoles are open.', { 'retry-after': '10' }));
+    else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream));
+  });
+
+  const heartbeat = setInterval(() => {
+    for (const socket of sockets.clients) {
+      if (answered.get(socket) !== true) {
+        socket.terminate();
+        continue;
+      }
+      answered.set(socket, false);
+      socket.ping();
+    }
+  }, heartbeatMs);
+  heartbeat.unref();
+
+  return () => {
+    clearInterval(heartbeat);
+    for (const socket of sockets.clients) socket.terminate();
+    sockets.close();
+  };
+}
+
+function serve(socket: WebSocket, workstation: Workstation, build: string, log: Log): void {
+  const port = portOf(socket);
+  const viewer = createTextViewer(workstation, build, port, log);
+  socket.on('message', (data: Buffer, isBinary: boolean) => {
+    if (port.unsent() + port.unsentFrames() * FRAME_BYTES > MAX_BUFFERED_BYTES) {
+      socket.terminate();
+      return;
+    }
+    if (isBinary) {
+      viewer.close();
+      socket.close(1003, 'Frames must be text.');
+      return;
+    }
+    viewer.receive(data.toString('utf8'));
+  });
+  socket.on('close', () => viewer.close());
+  // ws closes the connection itself after an error (too long a frame, broken UTF-8, a lost peer).
+  socket.on('error', () => viewer.close());
+}
+
+function portOf(socket: WebSocket): TextPort & Readonly<{ unsentFrames: () => number }> {
+  let frames = 0;
+  let waiters: (() => void)[] = [];
+  const wake = () => {
+    for (const waiter of waiters.splice(0)) waiter();
+  };
+  const isDrained = () => socket.bufferedAmount <= DRAINED_BYTES || socket.readyState !== socket.OPEN;
+  socket.on('close', wake);
+  return {
+    send(text) {
+      if (socket.readyState !== socket.OPEN) return;
+      frames += 1;
+      socket.send(text, () => {
+        frames -= 1;
+        if (isDrained()) wake();
+      });
+    },
+    unsent: () => socket.bufferedAmount,
+    unsentFrames: () => frames,
+    drained: () =>
+      new Promise((resolve) => {
+        if (isDrained()) resolve();
+        else waiters = [...waiters, resolve];
+      }),
+  };
+}

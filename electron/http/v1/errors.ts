@@ -1,0 +1,89 @@
+/** Words and statuses of `/api/v1` for refusals by a rule, as clients of the original system know them. */
+import type { FastifyRequest } from 'fastify';
+import { isFields } from '../../../shared/contract/fields.ts';
+import { sentence } from '../../../shared/contract/words.ts';
+import { ENGLISH } from '../../../shared/words/words.ts';
+import type { Kind, Refusal } from '../../../shared/domain/answers.ts';
+import { describe, wordIssue } from '../../viewer/describe.ts';
+import { type ValidationFailure, validationFailure } from '../plugins/validation.ts';
+import { Refused } from '../errors.ts';
+
+/** What the original calls a spool is a filament. */
+const KINDS: Readonly<Record<Kind, string>> = {
+  printer: 'Printer',
+  spool: 'Filament',
+  filament: 'Filament product',
+  job: 'Job',
+  print: 'Print',
+  activity: 'Activity',
+};
+
+/** Milligrams as grams, without trailing zeros. */
+export function grams(mg: number): number {
+  return mg / 1000;
+}
+
+/** The refusal as the caller of `/api/v1` gets it. */
+export function refusedBy(refusal: Refusal): Refused {
+  switch (refusal.code) {
+    case 'duplicateId':
+      return refusal.params.kind === 'job'
+        ? new Refused(409, 'Job ID already exists')
+        : new Refused(400, invalidId(refusal.params.kind));
+    case 'notFound':
+      return new Refused(404, `${KINDS[refusal.params.kind]} not found`);
+    case 'retired':
+      return new Refused(400, `${KINDS[refusal.params.kind]} ${refusal.params.id} is retired`);
+    case 'duplicateProduct':
+      return new Refused(400, `Filament product exists already as ${refusal.params.id}`);
+    case 'inUse':
+      return new Refused(
+        400,
+        `${KINDS[refusal.params.kind]} ${refusal.params.id} is in use by ${refusal.params.by}`,
+      );
+    case 'insufficientFilament': {
+      const { availableMg, requiredMg } = refusal.params;
+      return new Refused(
+        400,
+        `Insufficient filament. Available: ${grams(availableMg)}g, Required: ${grams(requiredMg)}g`,
+      );
+    }
+    case 'printerBusy':
+      return new Refused(400, 'Printer is currently busy with another job');
+    case 'invalidTransition':
+      return new Refused(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
+    case 'unreadable':
+      return new Refused(400, 'The command cannot be read by this version');
+    default:
+      return new Refused(400, sentence(ENGLISH, refusal));
+  }
+}
+
+/** The words for an id that is taken or unfit. */
+function invalidId(kind: Kind): string {
+  return `Invalid or duplicate ${KINDS[kind].toLowerCase()} ID`;
+}
+
+/**
+ * An error handler that gives validation errors their `/api/v1` wording and passes every error on.
+ * @param created the kind of record the route creates, if the original has a message for its invalid id
+ */
+export function legacyValidationErrors(created?: Kind) {
+  return (error: unknown, request: FastifyRequest): never => {
+    const failure = validationFailure(error, request);
+    throw failure === null ? error : new Refused(400, validationMessage(failure, created));
+  };
+}
+
+function validationMessage({ part, input, issues }: ValidationFailure, created?: Kind): string {
+  const details = describe({ issues });
+  if (part === 'Header') return details;
+  if (part !== 'Body') return `${part}: ${details}`;
+  if (!isFields(input)) return 'The body must be a JSON object';
+  const fields = new Set(issues.map(({ path }) => String(path[0])));
+  const missing = [...fields].filter((field) => !Object.hasOwn(input, field));
+  const idIssue = issues.find(({ path }) => path[0] === 'id');
+  if (created !== undefined && idIssue !== undefined)
+    return `${invalidId(created)}: id ${missing.includes('id') ? 'is missing' : wordIssue(idIssue)}`;
+  return missing.length > 0 ? `Missing required fields: ${missing.join(', ')}` : details;
+}
