@@ -18,12 +18,12 @@ import { until } from './testing/until.ts';
 let shop: ShopProcesses;
 const addressOf = (number: number) => shop.url(number).slice('http://'.length);
 
-/** Starts the command line against the address. */
+/** Starts the CLI as a separate process. */
 function printraft(address: string, args: readonly string[], options: EntryOptions = {}): RunningEntry {
   return started('printraft', args, { ...options, env: { PRINTRAFT_HTTP: address } });
 }
 
-async function endOf(entry: RunningEntry): Promise<CliResult> {
+async function resultOf(entry: RunningEntry): Promise<CliResult> {
   const { code } = await entry.ended;
   return { code, stdout: entry.stdout, stderr: entry.stderr };
 }
@@ -32,15 +32,15 @@ async function endOf(entry: RunningEntry): Promise<CliResult> {
 const cli = (number: number, line: string, ...more: string[]) =>
   runCli(addressOf(number), [...line.split(' '), ...more]);
 
-/** The one document on stdout. */
+/** The exit code and the parsed --json output. */
 async function json(number: number, line: string): Promise<readonly [number | null, unknown]> {
   const { code, stdout, stderr } = await cli(number, line, '--json');
   expect(stderr).toBe('');
   return [code, JSON.parse(stdout)];
 }
 
-/** How many printers have the id, once every acknowledged write is in. */
-async function printersOf(number: number, id: string): Promise<number> {
+/** Counts the printers with this ID, using a linearizable read. */
+async function countPrinters(number: number, id: string): Promise<number> {
   const rows = await until(`the printers of workstation ${number}`, async () => {
     const answer = await fetch(`${shop.url(number)}/api/v1/printers`);
     return answer.ok && ((await answer.json()) as { id: string }[]);
@@ -56,8 +56,8 @@ afterAll(() => shop.stopAll());
 describe('against a three-node shop', () => {
   it('reports the leader and peers', async () => {
     const leader = await shop.untilLed();
-    // Who only follow may not have found each other yet.
-    await until('all in reach', async () => (await cli(1, 'status')).stdout.includes('3 of 3'));
+    // The followers may not have connected to each other yet.
+    await until('all workstations online', async () => (await cli(1, 'status')).stdout.includes('3 of 3'));
     const status = await cli(1, 'status');
     expect(status).toMatchObject({ code: 0, stderr: '' });
     expect(status.stdout).toContain(
@@ -77,10 +77,10 @@ describe('against a three-node shop', () => {
 
   it.runIf(existsSync('/dev/full'))('exits with 70 if stdout cannot be written', async () => {
     const entry = printraft(addressOf(1), ['status'], { shell: 'exec >/dev/full' });
-    expect(await endOf(entry)).toEqual({
+    expect(await resultOf(entry)).toEqual({
       code: 70,
       stdout: '',
-      stderr: 'printraft: The answer could not be written (ENOSPC).\n',
+      stderr: 'printraft: Cannot write to stdout (ENOSPC).\n',
     });
   });
 
@@ -88,7 +88,7 @@ describe('against a three-node shop', () => {
     const line = 'printers add --id Once --company a --model b --key my-key';
     expect((await cli(1, line)).code).toBe(0);
     expect((await cli(2, line)).code).toBe(0);
-    expect(await printersOf(3, 'Once')).toBe(1);
+    expect(await countPrinters(3, 'Once')).toBe(1);
 
     const path = join(await emptyPlace(), 'new.csv');
     await writeFile(path, 'ID,Material,Colour\n,PLA,Rust\n');
@@ -118,7 +118,7 @@ describe('Ctrl-C', () => {
     entry.type('1\n');
     await entry.said(/Enter Printer ID: /);
     entry.signal('SIGINT');
-    expect(await endOf(entry)).toMatchObject({
+    expect(await resultOf(entry)).toMatchObject({
       code: 0,
       stderr: '',
       stdout: expect.stringMatching(/Goodbye!\n$/) as string,
@@ -137,7 +137,7 @@ describe('Ctrl-C', () => {
       const [socket] = await connected;
       await once(socket, 'data');
       entry.signal('SIGINT');
-      expect(await endOf(entry)).toMatchObject({ code, stdout: '' });
+      expect(await resultOf(entry)).toMatchObject({ code, stdout: '' });
     }
   });
 });
@@ -150,8 +150,8 @@ describe('cluster failures', () => {
     return texts.some((text) => text.includes(id));
   }
 
-  /** Adds a printer at the leader, which is killed once it has the write on its own disk and nobody else has. */
-  async function killUnderWrite(id: string) {
+  /** Adds a printer through the leader, and kills the leader while only its own disk has the entry. */
+  async function killDuringWrite(id: string) {
     for (;;) {
       const leader = await shop.untilLed();
       const others = shop.numbers.filter((number) => number !== leader);
@@ -164,27 +164,27 @@ describe('cluster failures', () => {
         `printers add --json --id ${id} --company a --model b`.split(' '),
       );
       const onDisk = until('the write on the disk of the leader', () => isOnDiskOf(leader, id), 30_000);
-      const end = await Promise.race([onDisk, endOf(entry)]);
+      const end = await Promise.race([onDisk, resultOf(entry)]);
       if (end === true) await shop.kill(leader);
       signalOthers('SIGCONT');
       if (end === true) return { leader, others, entry };
-      // A slow computer: it led no longer when the write came to it, and has not taken it.
+      // On a slow machine the leader can step down before the write arrives. Try again.
       onDisk.catch(() => undefined);
       expect(end.code).toBe(3);
     }
   }
 
   it('applies a write once if the workstation crashes and restarts', async () => {
-    const { leader, entry } = await killUnderWrite('Back');
+    const { leader, entry } = await killDuringWrite('Back');
     await shop.start(leader);
-    expect(await endOf(entry)).toMatchObject({ code: 0, stderr: '' });
+    expect(await resultOf(entry)).toMatchObject({ code: 0, stderr: '' });
     expect(JSON.parse(entry.stdout)).toEqual({ success: true });
-    for (const number of shop.numbers) expect(await printersOf(number, 'Back')).toBe(1);
+    for (const number of shop.numbers) expect(await countPrinters(number, 'Back')).toBe(1);
   });
 
   it('reports an unknown outcome and a retry key if the workstation stays down', async () => {
-    const { leader, others, entry } = await killUnderWrite('Away');
-    const { code } = await endOf(entry);
+    const { leader, others, entry } = await killDuringWrite('Away');
+    const { code } = await resultOf(entry);
     expect(code).toBe(4);
     const document = JSON.parse(entry.stdout) as { reason: string; idempotency_key: string };
     expect(document.reason).toBe('unknown');
@@ -193,7 +193,7 @@ describe('cluster failures', () => {
     expect((await cli(others[0]!, again)).code).toBe(0);
     await shop.start(leader);
     await shop.untilLed();
-    for (const number of shop.numbers) expect(await printersOf(number, 'Away')).toBe(1);
+    for (const number of shop.numbers) expect(await countPrinters(number, 'Away')).toBe(1);
   });
 
   it('applies a forwarded write once if the leader crashes', async () => {
@@ -205,15 +205,18 @@ describe('cluster failures', () => {
       'printers add --id Forwarded --company a --model b'.split(' '),
     );
     await shop.kill(leader);
-    expect(await endOf(entry)).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
+    expect(await resultOf(entry)).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
     await shop.start(leader);
     await shop.untilLed();
-    for (const number of shop.numbers) expect(await printersOf(number, 'Forwarded')).toBe(1);
+    for (const number of shop.numbers) expect(await countPrinters(number, 'Forwarded')).toBe(1);
   });
 
   it('exits with 3 without a majority', async () => {
     await Promise.all([shop.kill(1), shop.kill(2)]);
-    await until('the last one to know', async () => (await cli(3, 'leader')).code === 3);
+    await until(
+      'the remaining workstation to lose its leader',
+      async () => (await cli(3, 'leader')).code === 3,
+    );
     expect(await cli(3, 'leader')).toEqual({ code: 3, stdout: '', stderr: 'printraft: No leader found\n' });
     const add = 'printers add --id Nobody --company a --model b';
     for (const line of ['printers list', 'jobs list', 'export printers', add, 'jobs start J2']) {
@@ -234,6 +237,6 @@ describe('cluster failures', () => {
     );
     await Promise.all([shop.start(1), shop.start(2)]);
     await shop.untilLed();
-    expect(await printersOf(3, 'Nobody')).toBe(0);
+    expect(await countPrinters(3, 'Nobody')).toBe(0);
   });
 });

@@ -1,5 +1,5 @@
-/** `npm run printraft`: the command line against a running workstation. */
-import { EXIT } from './cli/failure.ts';
+/** Entry point of `npm run printraft`. */
+import { EXIT } from './cli/errors.ts';
 import { run } from './cli/run.ts';
 
 const interruption = new AbortController();
@@ -8,17 +8,17 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 }
 process.stderr.on('error', () => undefined);
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  // Whoever read along has had enough (`| head`).
+  // The reader closed the pipe early, as `head` does.
   if (error.code === 'EPIPE') return;
-  process.stderr.write(`printraft: The answer could not be written (${error.code ?? error.message}).\n`);
+  process.stderr.write(`printraft: Cannot write to stdout (${error.code ?? error.message}).\n`);
   process.exitCode = EXIT.fault;
 });
 
 const { argv, env, stdin, stdout, stderr } = process;
-// Not process.exit: what was written into a pipe is still on its way.
+// Avoids process.exit, which would drop output still buffered for a pipe.
 async function main(): Promise<void> {
   const code = await run({ argv: argv.slice(2), env, stdin, stdout, stderr, interruption });
-  // Unless it could not even be told.
+  // Keep the exit code of an earlier stdout error.
   process.exitCode ??= code;
 }
 

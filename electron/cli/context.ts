@@ -1,11 +1,11 @@
 /** What every command needs from the program. */
 import { Option } from 'commander';
 import { UsageError } from '../flags.ts';
-import type { Shop } from './shop.ts';
+import type { ShopApi } from './api.ts';
 
 export type CliContext = Readonly<{
   /** The API of the selected workstation. Call it inside an action, once the options have been parsed. */
-  api: () => Shop;
+  api: () => ShopApi;
   /** Prints `json` with --json, and `text` otherwise. `text` must already be escaped. */
   print: (json: unknown, text: string) => void;
   /** Prints `{ success: true, ...details }` with --json, and the escaped message otherwise. */

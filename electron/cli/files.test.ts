@@ -3,93 +3,98 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { emptyPlace } from '../testing/place.ts';
-import { Failure } from './failure.ts';
-import { keep, readBytes } from './files.ts';
+import { CliError } from './errors.ts';
+import { writeExportFile, readImportFile } from './files.ts';
 
-const reasonOf = (act: Promise<unknown>) =>
-  act.then(
+const outcomeOf = (promise: Promise<unknown>) =>
+  promise.then(
     () => 'done',
-    (cause: unknown) => (cause instanceof Failure ? [cause.reason, cause.message] : cause),
+    (cause: unknown) => (cause instanceof CliError ? [cause.reason, cause.message] : cause),
   );
 
-describe('a file that is kept', () => {
-  it('takes the place of an older one once it is whole', async () => {
-    const place = await emptyPlace();
-    const path = join(place, 'spools.csv');
+describe('writeExportFile', () => {
+  it('replaces an existing file', async () => {
+    const directory = await emptyPlace();
+    const path = join(directory, 'spools.csv');
     await writeFile(path, 'old');
-    expect(await keep(path, () => Promise.resolve('new ü'))).toBe(6);
+    expect(await writeExportFile(path, () => Promise.resolve('new ü'))).toBe(6);
     expect(await readFile(path, 'utf8')).toBe('new ü');
-    expect(await readdir(place)).toEqual(['spools.csv']);
+    expect(await readdir(directory)).toEqual(['spools.csv']);
   });
 
-  it('leaves the older one as it was where the shop does not answer', async () => {
-    const place = await emptyPlace();
-    const path = join(place, 'spools.csv');
+  it('keeps the existing file if the download fails', async () => {
+    const directory = await emptyPlace();
+    const path = join(directory, 'spools.csv');
     await writeFile(path, 'old');
-    const failure = new Failure('unavailable', 'nobody there');
-    expect(await reasonOf(keep(path, () => Promise.reject(failure)))).toEqual([
+    const failure = new CliError('unavailable', 'unreachable');
+    expect(await outcomeOf(writeExportFile(path, () => Promise.reject(failure)))).toEqual([
       'unavailable',
-      'nobody there',
+      'unreachable',
     ]);
-    expect([await readFile(path, 'utf8'), await readdir(place)]).toEqual(['old', ['spools.csv']]);
+    expect([await readFile(path, 'utf8'), await readdir(directory)]).toEqual(['old', ['spools.csv']]);
   });
 
-  it('that cannot be made is known before the shop is asked', async () => {
+  it('does not download if the file cannot be created', async () => {
     const path = join(await emptyPlace(), 'no', 'spools.csv');
-    let asked = 0;
-    const make = () => Promise.resolve(`asked ${++asked}`);
-    expect(await reasonOf(keep(path, make))).toEqual([
+    let downloads = 0;
+    const download = () => Promise.resolve(`asked ${++downloads}`);
+    expect(await outcomeOf(writeExportFile(path, download))).toEqual([
       'usage',
-      `${path} cannot be made: there is no such file or folder.`,
+      `Cannot create ${path}: there is no such file or folder.`,
     ]);
-    expect(asked).toBe(0);
+    expect(downloads).toBe(0);
   });
 
-  it('that would take the place of something else is not made', async () => {
-    const place = await emptyPlace();
-    await mkdir(join(place, 'folder'));
-    const folder = join(place, 'folder');
-    expect(await reasonOf(keep(folder, () => Promise.resolve('x')))).toEqual([
+  it('does not replace a folder or device', async () => {
+    const directory = await emptyPlace();
+    await mkdir(join(directory, 'folder'));
+    const folder = join(directory, 'folder');
+    expect(await outcomeOf(writeExportFile(folder, () => Promise.resolve('x')))).toEqual([
       'usage',
-      `${folder} cannot be made: it is a folder.`,
+      `Cannot create ${folder}: it is a folder.`,
     ]);
     if (process.platform !== 'win32')
-      expect(await reasonOf(keep('/dev/null', () => Promise.resolve('x')))).toEqual([
+      expect(await outcomeOf(writeExportFile('/dev/null', () => Promise.resolve('x')))).toEqual([
         'usage',
-        '/dev/null cannot be made: what has this name is no file.',
+        'Cannot create /dev/null: what has this name is no file.',
       ]);
-    expect(await readdir(place)).toEqual(['folder']);
+    expect(await readdir(directory)).toEqual(['folder']);
   });
 
-  it('that cannot be put in its place is said, and leaves nothing behind', async () => {
-    const place = await emptyPlace();
-    const path = join(place, 'spools.csv');
-    // Somebody makes a folder of that name while the shop is asked.
-    const said = await reasonOf(keep(path, () => mkdir(path).then(() => 'x')));
-    expect(said).toMatchObject(['fault', expect.stringMatching(/could not be written/)]);
-    expect(await readdir(place)).toEqual(['spools.csv']);
+  it('removes its temporary file if the rename fails', async () => {
+    const directory = await emptyPlace();
+    const path = join(directory, 'spools.csv');
+    // A folder with the same name appears during the download.
+    const outcome = await outcomeOf(writeExportFile(path, () => mkdir(path).then(() => 'x')));
+    expect(outcome).toMatchObject(['fault', expect.stringMatching(/^Cannot write/)]);
+    expect(await readdir(directory)).toEqual(['spools.csv']);
   });
 
-  it('that fails by a fault of ours is not called unwritable', async () => {
-    const place = await emptyPlace();
+  it('rethrows internal errors', async () => {
+    const directory = await emptyPlace();
     const fault = new TypeError('x is not a function');
-    expect(await reasonOf(keep(join(place, 'x.csv'), () => Promise.reject(fault)))).toBe(fault);
-    expect(await readdir(place)).toEqual([]);
+    expect(await outcomeOf(writeExportFile(join(directory, 'x.csv'), () => Promise.reject(fault)))).toBe(
+      fault,
+    );
+    expect(await readdir(directory)).toEqual([]);
   });
 });
 
-it('a file that cannot be read is said before anything is sent', async () => {
-  const place = await emptyPlace();
-  expect(await reasonOf(readBytes(join(place, 'x.csv')))).toEqual([
+it('readImportFile reports an unreadable file as a usage error', async () => {
+  const directory = await emptyPlace();
+  expect(await outcomeOf(readImportFile(join(directory, 'x.csv')))).toEqual([
     'usage',
-    `${join(place, 'x.csv')} cannot be read: there is no such file or folder.`,
+    `Cannot read ${join(directory, 'x.csv')}: there is no such file or folder.`,
   ]);
-  expect(await reasonOf(readBytes(place))).toEqual(['usage', `${place} cannot be read: it is a folder.`]);
+  expect(await outcomeOf(readImportFile(directory))).toEqual([
+    'usage',
+    `Cannot read ${directory}: it is a folder.`,
+  ]);
 });
 
-it('of a file of gigabytes no more is read than shows that it is too large', async () => {
+it('readImportFile stops just past the upload limit', async () => {
   const path = join(await emptyPlace(), 'film.csv');
   await writeFile(path, '');
   await truncate(path, 3 * 2 ** 30);
-  expect((await readBytes(path)).length).toBe(MAX_UPLOAD_BYTES + 1);
+  expect((await readImportFile(path)).length).toBe(MAX_UPLOAD_BYTES + 1);
 });

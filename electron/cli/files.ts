@@ -1,4 +1,4 @@
-/** Files of records on disk: one that is brought in, one that is kept. */
+/** Reads import files and writes export files. */
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
@@ -8,14 +8,14 @@ import { drain } from '../../shared/domain/steps.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 import { fileTrouble } from '../file-trouble.ts';
 import { openBeside } from '../write-beside.ts';
-import { Failure, type Reason } from './failure.ts';
+import { CliError, type ErrorReason } from './errors.ts';
 
 /**
- * Of a file that is to be brought in; of one that is too large, enough for a workstation to say so; of an export of everything,
- * what is no history. Rejects with Failure where it cannot be read: nothing was sent.
+ * Reads at most one byte over the upload limit, enough for the server to reject the file. A full export is read
+ * completely and stripped of its history. Rejects with CliError if the file is unreadable.
  */
-export async function readBytes(path: string): Promise<Uint8Array> {
-  const unreadable = told('usage', `${path} cannot be read`);
+export async function readImportFile(path: string): Promise<Uint8Array> {
+  const unreadable = rethrowAs('usage', `Cannot read ${path}`);
   const bytes = await buffer(createReadStream(path, { end: MAX_UPLOAD_BYTES })).catch(unreadable);
   if (!isExport(bytes)) return bytes;
   const whole = bytes.length > MAX_UPLOAD_BYTES ? await readFile(path).catch(unreadable) : bytes;
@@ -23,14 +23,14 @@ export async function readBytes(path: string): Promise<Uint8Array> {
 }
 
 /**
- * Keeps what `make` gives as a file, which takes the place of an older one once it is whole. That it can be made is
- * known before `make` is called. Resolves with its bytes. Rejects with Failure.
+ * Atomically replaces `path` with the result of `download`, which is only called if the file can be created.
+ * Resolves with the size in bytes. Rejects with CliError.
  */
-export async function keep(path: string, make: () => Promise<string>): Promise<number> {
-  const file = await openBeside(path).catch(told('usage', `${path} cannot be made`));
+export async function writeExportFile(path: string, download: () => Promise<string>): Promise<number> {
+  const file = await openBeside(path).catch(rethrowAs('usage', `Cannot create ${path}`));
   try {
-    const bytes = Buffer.from(await make());
-    const failed = told('fault', `${path} could not be written`);
+    const bytes = Buffer.from(await download());
+    const failed = rethrowAs('fault', `Cannot write ${path}`);
     await file.write(bytes).catch(failed);
     await file.keep().catch(failed);
     return bytes.length;
@@ -39,11 +39,11 @@ export async function keep(path: string, make: () => Promise<string>): Promise<n
   }
 }
 
-/** What the system said, as a sentence of ours. Anything else is a fault, which is not the file's. */
-const told =
-  (reason: Reason, what: string) =>
+/** Converts file system errors to CliError and rethrows all others. */
+const rethrowAs =
+  (reason: ErrorReason, prefix: string) =>
   (cause: unknown): never => {
-    const why = fileTrouble(ENGLISH, cause);
-    if (why === null) throw cause;
-    throw new Failure(reason, `${what}: ${why}.`, { cause });
+    const detail = fileTrouble(ENGLISH, cause);
+    if (detail === null) throw cause;
+    throw new CliError(reason, `${prefix}: ${detail}.`, { cause });
   };

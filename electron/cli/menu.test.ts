@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Failure, UnknownOutcome } from './failure.ts';
+import { CliError, UnknownOutcomeError } from './errors.ts';
 import { runMenu } from './menu.ts';
-import type { Shop } from './shop.ts';
+import type { ShopApi } from './api.ts';
 
-const NOTHING: Shop = {
+const EMPTY_API: ShopApi = {
   printers: () => Promise.resolve([]),
   addPrinter: () => Promise.resolve(),
   filaments: () => Promise.resolve([]),
@@ -12,101 +12,101 @@ const NOTHING: Shop = {
   jobs: () => Promise.resolve([]),
   addJob: () => Promise.resolve(),
   setJobStatus: () => Promise.resolve(),
-  exported: () => Promise.reject(new Error('the menu has no such entry')),
-  planImport: () => Promise.reject(new Error('the menu has no such entry')),
-  bringIn: () => Promise.reject(new Error('the menu has no such entry')),
-  status: () => Promise.reject(new Error('the menu has no such entry')),
-  leader: () => Promise.reject(new Error('the menu has no such entry')),
-  peers: () => Promise.reject(new Error('the menu has no such entry')),
-  devices: () => Promise.reject(new Error('the menu has no such entry')),
-  addDevice: () => Promise.reject(new Error('the menu has no such entry')),
-  removeDevice: () => Promise.reject(new Error('the menu has no such entry')),
-  membership: () => Promise.reject(new Error('the menu has no such entry')),
-  manage: () => Promise.reject(new Error('the menu has no such entry')),
+  exportFile: () => Promise.reject(new Error('not used by the menu')),
+  previewImport: () => Promise.reject(new Error('not used by the menu')),
+  importFile: () => Promise.reject(new Error('not used by the menu')),
+  status: () => Promise.reject(new Error('not used by the menu')),
+  leader: () => Promise.reject(new Error('not used by the menu')),
+  peers: () => Promise.reject(new Error('not used by the menu')),
+  devices: () => Promise.reject(new Error('not used by the menu')),
+  addDevice: () => Promise.reject(new Error('not used by the menu')),
+  removeDevice: () => Promise.reject(new Error('not used by the menu')),
+  membership: () => Promise.reject(new Error('not used by the menu')),
+  manage: () => Promise.reject(new Error('not used by the menu')),
 };
 
-/** What somebody who answers so is shown, and how many of the answers were asked for. */
-async function session(answers: readonly string[], shop: Partial<Shop> = {}, interactive = false) {
-  let said = '';
+/** Runs the menu. Returns its output and the number of prompts. */
+async function session(answers: readonly string[], api: Partial<ShopApi> = {}, interactive = false) {
+  let output = '';
   let asked = 0;
   const ask = (question: string) => {
-    said += question;
+    output += question;
     return Promise.resolve(answers[asked++] ?? null);
   };
-  const say = (text: string) => void (said += text);
-  const lines = { interactive, ask, close: () => undefined };
-  await runMenu({ shop: { ...NOTHING, ...shop }, lines, say });
-  return { said, asked };
+  const write = (text: string) => void (output += text);
+  const prompter = { interactive, ask, close: () => undefined };
+  await runMenu({ api: { ...EMPTY_API, ...api }, prompter, write });
+  return { output, asked };
 }
 
-const refuse = (failure: Failure) => () => Promise.reject(failure);
+const refuse = (failure: CliError) => () => Promise.reject(failure);
 const spool = { id: 'S1', type: 'PLA', color: 'red', total_weight: 9, remaining_weight: 8.5 } as const;
 
-describe('the menu', () => {
-  it('has the entries of the original in their order', async () => {
-    expect((await session(['8'])).said).toMatch(
+describe('runMenu', () => {
+  it('lists the original entries in order', async () => {
+    expect((await session(['8'])).output).toMatch(
       /1\. POST Printer.*2\. GET Printers.*3\. POST Filament.*4\. GET Filaments.*5\. POST Print Job.*6\. GET Print Jobs.*7\. Update Print Job Status.*8\. Exit.*Goodbye!/s,
     );
   });
 
-  it.each<[string, string[], (heard: unknown[]) => Partial<Shop>, unknown]>([
+  it.each<[string, string[], (requests: unknown[]) => Partial<ShopApi>, unknown]>([
     [
       '1',
       ['P1', 'Prusa', 'MK4S'],
-      (heard) => ({ addPrinter: (printer) => Promise.resolve(void heard.push(printer)) }),
+      (requests) => ({ addPrinter: (printer) => Promise.resolve(void requests.push(printer)) }),
       { id: 'P1', company: 'Prusa', model: 'MK4S' },
     ],
     [
       '3',
       ['S1', 'pla', 'red', '750.5'],
-      (heard) => ({ addFilament: (filament) => Promise.resolve(void heard.push(filament)) }),
+      (requests) => ({ addFilament: (filament) => Promise.resolve(void requests.push(filament)) }),
       { id: 'S1', type: 'PLA', color: 'red', total: 750.5, remaining: 750.5 },
     ],
     [
       '5',
       ['J1', 'P1', 'S1', 'a.gcode', '12'],
-      (heard) => ({ addJob: (job) => Promise.resolve(void heard.push(job)) }),
+      (requests) => ({ addJob: (job) => Promise.resolve(void requests.push(job)) }),
       { id: 'J1', printer: 'P1', filament: 'S1', file: 'a.gcode', weight: 12 },
     ],
     [
       '7',
       ['J1', 'running'],
-      (heard) => ({ setJobStatus: (id, status) => Promise.resolve(void heard.push({ id, status })) }),
+      (requests) => ({ setJobStatus: (id, status) => Promise.resolve(void requests.push({ id, status })) }),
       { id: 'J1', status: 'running' },
     ],
-  ])('entry %s sends what was answered to its questions', async (choice, answers, shopOf, sent) => {
-    const heard: unknown[] = [];
-    const { said } = await session([choice, ...answers, '8'], shopOf(heard));
-    expect(heard).toEqual([sent]);
-    expect(said).toContain('Response: Operation completed successfully');
+  ])('submits the form of entry %s', async (choice, answers, stubApi, sent) => {
+    const requests: unknown[] = [];
+    const { output } = await session([choice, ...answers, '8'], stubApi(requests));
+    expect(requests).toEqual([sent]);
+    expect(output).toContain('Response: Operation completed successfully');
   });
 
-  it('shows the reason of every refusal', async () => {
-    const no = refuse(new Failure('refused', 'Invalid or duplicate printer ID'));
-    const { said } = await session(['1', 'P1', 'a', 'b', '8'], { addPrinter: no });
-    expect(said).toContain('Response: Error: Invalid or duplicate printer ID\n');
+  it('shows why a request was rejected', async () => {
+    const rejecting = refuse(new CliError('refused', 'Invalid or duplicate printer ID'));
+    const { output } = await session(['1', 'P1', 'a', 'b', '8'], { addPrinter: rejecting });
+    expect(output).toContain('Response: Error: Invalid or duplicate printer ID\n');
   });
 
-  it('shows why a list cannot be had, and never an empty one instead', async () => {
-    const no = refuse(new Failure('unavailable', 'no majority'));
-    const { said } = await session(['2', '8'], { printers: no });
-    expect(said).toContain('Response: Error: no majority\n');
-    expect(said).not.toContain('No printers found');
+  it('shows an error instead of an empty list if loading fails', async () => {
+    const rejecting = refuse(new CliError('unavailable', 'no majority'));
+    const { output } = await session(['2', '8'], { printers: rejecting });
+    expect(output).toContain('Response: Error: no majority\n');
+    expect(output).not.toContain('No printers found');
   });
 
-  it('says where to look when nobody knows the outcome', async () => {
-    const unknown = refuse(new UnknownOutcome('the connection was closed.', 'k'));
-    const { said } = await session(['7', 'J1', 'Done', '8'], { setJobStatus: unknown });
-    expect(said).toContain('was closed. Look at the list before you enter it again.');
+  it('suggests checking the list after an unknown outcome', async () => {
+    const unknown = refuse(new UnknownOutcomeError('the connection was closed.', 'k'));
+    const { output } = await session(['7', 'J1', 'Done', '8'], { setJobStatus: unknown });
+    expect(output).toContain('was closed. Check the list before trying again.');
   });
 
-  it('shows records, and obeys none', async () => {
+  it('escapes control characters in records', async () => {
     const evil = { ...spool, color: '\u001b[2Jred' };
-    const { said } = await session(['4', '5', 'a', 'b', 'c', 'd', 'x', '8'], {
+    const { output } = await session(['4', '5', 'a', 'b', 'c', 'd', 'x', '8'], {
       filaments: () => Promise.resolve([evil]),
     });
-    expect(said.match(/\\u\{1b\}\[2Jred/g)).toHaveLength(2);
-    expect(said).not.toContain('\u001b');
+    expect(output.match(/\\u\{1b\}\[2Jred/g)).toHaveLength(2);
+    expect(output).not.toContain('\u001b');
   });
 
   it.each([
@@ -114,48 +114,48 @@ describe('the menu', () => {
     ['3', 'S1', 'WOOD', 'red', '12'],
     ['1', 'P1', '', 'MK4S'],
     ['5', 'J1', 'P1', 'S1', 'a', ''],
-  ])('sends nothing where an answer is wrong: %s', async (...answers) => {
+  ])('does not submit invalid input for entry %s', async (...answers) => {
     const fault = () => Promise.reject(new Error('sent'));
-    const { said } = await session([...answers, '8'], {
+    const { output } = await session([...answers, '8'], {
       addPrinter: fault,
       addFilament: fault,
       addJob: fault,
     });
-    expect(said).toMatch(/Response: Error: .+\n/);
-    expect(said).toMatch(/Goodbye!\n$/);
+    expect(output).toMatch(/Response: Error: .+\n/);
+    expect(output).toMatch(/Goodbye!\n$/);
   });
 
-  it('at a terminal asks again for what is wrong', async () => {
-    const { said } = await session(['3', 'S1', 'wood', 'pla', 'red', 'x', '5', '8'], {}, true);
-    expect(said).toContain('Filament type must be one of');
-    expect(said).toContain('Weight must be a number');
-    expect(said).toContain('Operation completed successfully');
+  it('asks again after invalid input at a terminal', async () => {
+    const { output } = await session(['3', 'S1', 'wood', 'pla', 'red', 'x', '5', '8'], {}, true);
+    expect(output).toContain('Filament type must be one of');
+    expect(output).toContain('Weight must be a number');
+    expect(output).toContain('Operation completed successfully');
   });
 
-  it('at a terminal leaves a form at an empty answer', async () => {
-    const { said, asked } = await session(['3', 'S1', 'wood', '', '8'], {}, true);
-    expect(said).toContain('Response: Error: All fields are required.');
+  it('cancels a form on an empty answer at a terminal', async () => {
+    const { output, asked } = await session(['3', 'S1', 'wood', '', '8'], {}, true);
+    expect(output).toContain('Response: Error: All fields are required.');
     expect(asked).toBe(5);
   });
 });
 
-it('whatever is typed, the menu ends with the input and not before, and refuses what it cannot use', async () => {
+it('survives arbitrary input until it ends', async () => {
   const line = fc.oneof(
     fc.constantFrom('1', '2', '3', '4', '5', '6', '7', 'PLA', '12', '', '\u001b[A'),
     fc.string(),
   );
-  const failing = fc.constantFrom<Partial<Shop>>(
+  const failing = fc.constantFrom<Partial<ShopApi>>(
     {},
     {
-      printers: refuse(new Failure('unavailable', 'x')),
-      addPrinter: refuse(new Failure('refused', '\u001b[2J')),
+      printers: refuse(new CliError('unavailable', 'x')),
+      addPrinter: refuse(new CliError('refused', '\u001b[2J')),
     },
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(line), failing, fc.boolean(), async (answers, shop, interactive) => {
-      const { said, asked } = await session(answers, shop, interactive);
-      expect(said).toMatch(/Goodbye!\n$/);
-      expect(said).not.toContain('\u001b');
+    fc.asyncProperty(fc.array(line), failing, fc.boolean(), async (answers, api, interactive) => {
+      const { output, asked } = await session(answers, api, interactive);
+      expect(output).toMatch(/Goodbye!\n$/);
+      expect(output).not.toContain('\u001b');
       if (!answers.some((answer) => answer.trim() === '8')) expect(asked).toBe(answers.length + 1);
     }),
   );

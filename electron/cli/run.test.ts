@@ -338,14 +338,14 @@ describe('without a workstation', () => {
     const [port = 0] = await freePorts(1);
     const { code, stdout, stderr } = await runCli(`127.0.0.1:${port}`, line.split(' '));
     expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
-    expect(stderr).toContain(`No workstation answers on 127.0.0.1:${port}`);
+    expect(stderr).toContain(`Cannot connect to a workstation at 127.0.0.1:${port}`);
   });
 
   it.each(['<!doctype html>', '{"printers":[]}'])(
     'exits with 3 if the server responds with %s',
     async (body) => {
       const other = `127.0.0.1:${await listen(createServer((_, response) => response.end(body)))}`;
-      const stderr = `printraft: What answers on ${other} is another program, not a PrintRaft workstation.\n`;
+      const stderr = `printraft: The server at ${other} is not a PrintRaft workstation.\n`;
       for (const line of commands)
         expect(await runCli(other, line.split(' '))).toEqual({ code: 3, stdout: '', stderr });
     },
@@ -359,6 +359,6 @@ describe('without a workstation', () => {
       '2\n1\na\nb\nc\n5\na\nb\nc\nd\n5\n8\n',
     );
     expect(code).toBe(0);
-    expect(stdout.match(/Error: No workstation answers on/g)).toHaveLength(5);
+    expect(stdout.match(/Error: Cannot connect to a workstation at/g)).toHaveLength(5);
   });
 });

@@ -12,13 +12,19 @@ import { addRecordCommands, withStatusLabels } from './commands/records.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
 import { type CliContext, keyOption } from './context.ts';
-import { exchangeWith } from './exchange.ts';
-import { EXIT, Failure, type FileError, FileRefused, type Reason, UnknownOutcome } from './failure.ts';
-import { readLines } from './lines.ts';
-import { runMenu } from './menu.ts';
-import { shopOf } from './shop.ts';
-import { visible, visibleJson } from './text.ts';
-import { createClient } from './workstation-client.ts';
+import { createTransport } from './transport.ts';
+import {
+  EXIT,
+  CliError,
+  type FileError,
+  ImportError,
+  type ErrorReason,
+  UnknownOutcomeError,
+} from './errors.ts';
+import { createPrompter, runMenu } from './menu.ts';
+import { createShopApi } from './api.ts';
+import { escapeText, toSafeJson } from './format.ts';
+import { createClient } from './client.ts';
 
 export type CliEnvironment = Readonly<{
   /** The arguments after the script name. */
@@ -38,9 +44,9 @@ const DEFAULT_HTTP = '127.0.0.1:5100';
 const HELP_FOOTER = `
 Exit codes:
   0  success
-  1  rejected by the shop
+  1  rejected by the api
   2  invalid command line; nothing was sent
-  3  workstation unreachable or shop read-only; nothing was changed
+  3  workstation unreachable or api read-only; nothing was changed
   4  outcome unknown; the error message explains how to check or retry
 
 In scripts, use: npm run --silent printraft -- <command> --json`;
@@ -84,12 +90,18 @@ function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Com
       const { http, key } = globals();
       const address = workstationAddress(http, env['PRINTRAFT_HTTP']);
       const newKey = () => key ?? randomUUID();
-      return shopOf(
-        createClient({ exchange: exchangeWith(address), place: formatAddress(address), newKey, signal }),
+      return createShopApi(
+        createClient({
+          transport: createTransport(address),
+          address: formatAddress(address),
+          newKey,
+          signal,
+        }),
       );
     },
-    print: (json, text) => write(globals().json ? `${visibleJson(json)}\n` : text),
-    printSuccess: (message, details) => context.print({ success: true, ...details }, `${visible(message)}\n`),
+    print: (json, text) => write(globals().json ? `${toSafeJson(json)}\n` : text),
+    printSuccess: (message, details) =>
+      context.print({ success: true, ...details }, `${escapeText(message)}\n`),
   };
 
   program.commandsGroup('Records:');
@@ -101,9 +113,9 @@ function buildProgram({ env, stdin, stdout, interruption }: CliEnvironment): Com
     .addHelpText('after', '\nExit with 8, Ctrl-D or Ctrl-C. You can also pipe in answers, one per line.')
     .action(async () => {
       if (globals().json) program.error("this command does not support '--json'");
-      const shop = context.api();
-      const lines = readLines(stdin, stdout, signal, () => interruption.abort());
-      await runMenu({ shop, lines, say: write }).finally(() => lines.close());
+      const api = context.api();
+      const prompter = createPrompter(stdin, stdout, signal, () => interruption.abort());
+      await runMenu({ api, prompter, write }).finally(() => prompter.close());
     });
 
   program.commandsGroup('Workstations:');
@@ -127,12 +139,14 @@ function reportError(cause: unknown, { argv, stdout, stderr }: CliEnvironment): 
   const document = toErrorDocument(cause);
   // Parsing may have failed before it reached --json.
   if (beforeTerminator(argv).includes('--json')) {
-    stdout.write(`${visibleJson(document)}\n`);
+    stdout.write(`${toSafeJson(document)}\n`);
   } else {
-    if (cause instanceof FileRefused) stderr.write(formatFileErrors(cause.file, cause.errors));
+    if (cause instanceof ImportError) stderr.write(formatFileErrors(cause.file, cause.errors));
     const hint =
-      cause instanceof UnknownOutcome ? ` To retry safely, run the same command with --key ${cause.key}` : '';
-    stderr.write(`printraft: ${visible(withStatusLabels(document.error) + hint)}\n`);
+      cause instanceof UnknownOutcomeError
+        ? ` To retry safely, run the same command with --key ${cause.key}`
+        : '';
+    stderr.write(`printraft: ${escapeText(withStatusLabels(document.error) + hint)}\n`);
   }
   return EXIT[document.reason];
 }
@@ -141,7 +155,7 @@ function reportError(cause: unknown, { argv, stdout, stderr }: CliEnvironment): 
 type ErrorDocument = Readonly<{
   success: false;
   error: string;
-  reason: Reason;
+  reason: ErrorReason;
   idempotency_key?: string;
   errors?: readonly FileError[];
 }>;
@@ -149,8 +163,9 @@ type ErrorDocument = Readonly<{
 function toErrorDocument(cause: unknown): ErrorDocument {
   const base = { success: false, error: messageOf(cause) } as const;
   if (cause instanceof UsageError) return { ...base, reason: 'usage' };
-  if (cause instanceof UnknownOutcome) return { ...base, reason: cause.reason, idempotency_key: cause.key };
-  if (cause instanceof FileRefused) return { ...base, reason: cause.reason, errors: cause.errors };
-  if (cause instanceof Failure) return { ...base, reason: cause.reason };
+  if (cause instanceof UnknownOutcomeError)
+    return { ...base, reason: cause.reason, idempotency_key: cause.key };
+  if (cause instanceof ImportError) return { ...base, reason: cause.reason, errors: cause.errors };
+  if (cause instanceof CliError) return { ...base, reason: cause.reason };
   return { ...base, error: `Internal error (${base.error}).`, reason: 'fault' };
 }

@@ -2,8 +2,7 @@
 import type { Command } from 'commander';
 import type { DeviceAdded, DeviceList } from '../../../shared/contract/devices.ts';
 import type { CliContext } from '../context.ts';
-import { table } from '../table.ts';
-import { formatTime, visible } from '../text.ts';
+import { formatTable, formatTime, escapeText } from '../format.ts';
 
 export function addDeviceCommands(program: Command, { api, print }: CliContext): void {
   const devices = program.command('devices').description('Manage access from tablets and other devices.');
@@ -29,7 +28,7 @@ export function addDeviceCommands(program: Command, { api, print }: CliContext):
     .description("Revoke a device's access immediately.")
     .action(async (name: string) => {
       const result = await api().removeDevice(name);
-      print(result, `Removed device ${visible(result.removed)}.\n`);
+      print(result, `Removed device ${escapeText(result.removed)}.\n`);
     });
 }
 
@@ -37,9 +36,9 @@ export function formatDevices({ lan, devices }: DeviceList): string {
   const access =
     lan === null
       ? 'Device access is off. To turn it on, restart the workstation with --lan-http.\n'
-      : `Address: ${visible(lan.origins.join(', '))}\nCertificate SHA-256: ${visible(lan.fingerprint)}\n`;
+      : `Address: ${escapeText(lan.origins.join(', '))}\nCertificate SHA-256: ${escapeText(lan.fingerprint)}\n`;
   if (devices.length === 0) return `No devices found.\n\n${access}`;
-  const rows = table(
+  const rows = formatTable(
     [
       { title: 'DEVICE', cell: ({ name }) => name },
       { title: 'ADDED', cell: ({ createdAt }) => formatTime(createdAt / 1000) },
@@ -53,16 +52,16 @@ export function formatDevices({ lan, devices }: DeviceList): string {
 export function formatDeviceAdded({ device, token, url, lan }: DeviceAdded): string {
   const others = lan.origins.slice(1);
   const alternatives =
-    others.length === 0 ? '' : `\nThe same token also works at ${visible(others.join(', '))}.\n`;
-  return `Added device ${visible(device.name)}. Open this link on the device:
+    others.length === 0 ? '' : `\nThe same token also works at ${escapeText(others.join(', '))}.\n`;
+  return `Added device ${escapeText(device.name)}. Open this link on the device:
 
-  ${visible(url)}
+  ${escapeText(url)}
 ${alternatives}
 The browser will warn about the certificate. Check that its SHA-256 fingerprint is:
 
-  ${visible(lan.fingerprint)}
+  ${escapeText(lan.fingerprint)}
 
-For API requests, send: Authorization: Bearer ${visible(token)}
+For API requests, send: Authorization: Bearer ${escapeText(token)}
 The token is shown only once. Anyone who has it can use the console until you run "printraft devices remove".
 `;
 }

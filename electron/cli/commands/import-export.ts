@@ -4,10 +4,9 @@ import { type ExportName, EXPORTS, FILE_KINDS, type FileKind } from '../../../sh
 import { errorCount, type ImportAnswer, problemErrors } from '../../../shared/contract/imports.ts';
 import { UsageError } from '../../flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
-import { Failure, type FileError, FileRefused } from '../failure.ts';
-import { keep, readBytes } from '../files.ts';
-import { table } from '../table.ts';
-import { visible } from '../text.ts';
+import { CliError, type FileError, ImportError } from '../errors.ts';
+import { writeExportFile, readImportFile } from '../files.ts';
+import { formatTable, escapeText } from '../format.ts';
 
 const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
   filament: 'Export filament products as CSV.',
@@ -26,14 +25,14 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
     .option('--dry-run', 'preview the changes without applying them')
     .addOption(keyOption())
     .action(async (path: string, { kind, dryRun }: { kind?: FileKind; dryRun?: true }) => {
-      const send = dryRun ? api().planImport : api().bringIn;
-      const result = await send(kind ?? null, await readBytes(path)).catch((cause: unknown) => {
-        if (!(cause instanceof Failure) || cause.problem?.errors === undefined) throw cause;
-        throw new FileRefused(cause.message, path, cause.problem.errors, { cause });
+      const send = dryRun ? api().previewImport : api().importFile;
+      const result = await send(kind ?? null, await readImportFile(path)).catch((cause: unknown) => {
+        if (!(cause instanceof CliError) || cause.problem?.errors === undefined) throw cause;
+        throw new ImportError(cause.message, path, cause.problem.errors, { cause });
       });
       if (result.errors.length > 0) {
         const message = `Nothing would be imported: ${errorCount(result.counts.errors)}.`;
-        throw new FileRefused(message, path, problemErrors(result.errors));
+        throw new ImportError(message, path, problemErrors(result.errors));
       }
       print({ success: true, ...result }, formatImport(path, result));
     });
@@ -47,9 +46,11 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
       .option('--local', "use this workstation's copy; works while the shop is read-only")
       .action(async ({ out, local }: { out?: string; local?: true }) => {
         const download = () =>
-          local ? api().exported(name, 'local') : api().exported(name, 'linearizable').catch(suggestLocal);
+          local
+            ? api().exportFile(name, 'local')
+            : api().exportFile(name, 'linearizable').catch(suggestLocal);
         if (out !== undefined) {
-          printSuccess(`Saved ${out}.`, { file: out, bytes: await keep(out, download) });
+          printSuccess(`Saved ${out}.`, { file: out, bytes: await writeExportFile(out, download) });
           return;
         }
         // A program reading the pipe would treat the byte order mark as part of the first column name.
@@ -67,10 +68,10 @@ function parseKind(text: string): FileKind {
 
 /** A workstation that has lost its majority can still export its own copy. */
 function suggestLocal(cause: unknown): never {
-  if (!(cause instanceof Failure) || cause.problem?.status !== 503 || cause.problem.code === 'exportsBusy')
+  if (!(cause instanceof CliError) || cause.problem?.status !== 503 || cause.problem.code === 'exportsBusy')
     throw cause;
   const hint = "Use --local to export this workstation's copy, which may be missing recent changes.";
-  throw new Failure('unavailable', `${cause.message.replace(/\.$/, '')}. ${hint}`, { cause });
+  throw new CliError('unavailable', `${cause.message.replace(/\.$/, '')}. ${hint}`, { cause });
 }
 
 const KIND_LABELS: Readonly<Record<FileKind, string>> = {
@@ -89,12 +90,12 @@ export function formatImport(file: string, result: ImportAnswer): string {
   const summary = applied
     ? `Imported ${file}: ${creates} added, ${changes} updated, ${same} unchanged.`
     : `${file} contains ${KIND_LABELS[kind]}: ${creates} to add, ${changes} to update, ${same} unchanged.`;
-  const parts = [`${visible(summary)}\n`, formatRows(result)];
+  const parts = [`${escapeText(summary)}\n`, formatRows(result)];
   if (warnings.length > 0) {
     const notes = warnings.map(({ path = '', message }) => ({ path, message }));
     parts.push(formatFileErrors(file, notes) + andMore(counts.warnings - warnings.length));
   }
-  if (ignored.length > 0) parts.push(`Ignored unknown columns: ${visible(ignored.join(', '))}\n`);
+  if (ignored.length > 0) parts.push(`Ignored unknown columns: ${escapeText(ignored.join(', '))}\n`);
   if (leftOut !== undefined) parts.push(`Skipped ${leftOut}; see the warnings above.\n`);
   if (left !== undefined) parts.push(`Import the same file again for the remaining ${left}.\n`);
   if (!applied) parts.push('Dry run: nothing was changed.\n');
@@ -108,7 +109,7 @@ function formatRows({ creates, changes, counts, applied }: ImportAnswer): string
   ].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   if (rows.length === 0) return '';
   const hasLines = rows.some(({ line }) => line !== undefined);
-  const text = table(
+  const text = formatTable(
     [
       { title: hasLines ? 'LINE' : 'PATH', cell: ({ line, path = '' }) => String(line ?? path) },
       { title: 'ACTION', cell: ({ action }) => action },
@@ -127,7 +128,7 @@ export function formatFileErrors(file: string, errors: readonly FileError[]): st
     .map(({ line, character, column = '', path, message }) => {
       const position = [file, line, character].filter((part) => part !== undefined).join(':');
       const parts = line === undefined ? [file, path, message] : [position, column, message];
-      return `${visible(parts.filter((part) => part !== '').join(': '))}\n`;
+      return `${escapeText(parts.filter((part) => part !== '').join(': '))}\n`;
     })
     .join('');
 }

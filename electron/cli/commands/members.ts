@@ -9,10 +9,9 @@ import type { MembershipAnswer } from '../../../shared/contract/membership-rest.
 import { messageOf } from '../../../shared/contract/message-of.ts';
 import { integerParser, UsageError } from '../../flags.ts';
 import type { CliContext } from '../context.ts';
-import { Failure } from '../failure.ts';
-import type { Shop } from '../shop.ts';
-import { table } from '../table.ts';
-import { visible } from '../text.ts';
+import { CliError } from '../errors.ts';
+import type { ShopApi } from '../api.ts';
+import { formatTable, escapeText } from '../format.ts';
 import { parsePeerAddress } from './shops.ts';
 
 type Membership = Pick<MembershipAnswer, 'members'> & NonNullable<MembershipAnswer['membership']>;
@@ -110,7 +109,7 @@ function addWorkstationCommands(program: Command, { api, print, printSuccess }: 
     .action(async (query: string) => {
       const { self, name } = await findMember(query);
       if (!self)
-        throw new Failure(
+        throw new CliError(
           'refused',
           `"${name}" is not this workstation. Use "printraft members remove" instead.`,
         );
@@ -137,7 +136,7 @@ function addRequestCommands(program: Command, { api, print, printSuccess }: CliC
     .action(async (query: string, code: string) => {
       const { id, name, digits } = await findRequest(query);
       if (digits !== code.replace(/\s/g, ''))
-        throw new Failure(
+        throw new CliError(
           'refused',
           `The codes do not match (this request has ${digits}). It may come from a different computer, so it was not approved.`,
         );
@@ -218,11 +217,11 @@ const durationParser = (flag: string, max: number) => (text: string) => {
   throw new UsageError(`${flag} must be greater than 0 and at most ${max}, not "${text}".`);
 };
 
-/** Rejects with Failure if the workstation is not in a shop. */
-async function fetchMembership(api: Shop): Promise<Membership> {
+/** Rejects with CliError if the workstation is not in a shop. */
+async function fetchMembership(api: ShopApi): Promise<Membership> {
   const { members, membership } = await api.membership();
   if (membership !== null) return { members, ...membership };
-  throw new Failure('refused', 'This workstation is not in a shop yet. Run "printraft shops" to find one.');
+  throw new CliError('refused', 'This workstation is not in a shop yet. Run "printraft shops" to find one.');
 }
 
 /** Finds an item by ID, or by its case-insensitive name if that is unique. */
@@ -236,9 +235,12 @@ function findOne<T extends Readonly<{ id: string; name: string }>>(
   if (byId !== undefined) return byId;
   const [match, duplicate] = items.filter(({ name }) => name.toLowerCase() === query.toLowerCase());
   if (match === undefined)
-    throw new Failure('refused', `No ${kind} named "${query}". Run "printraft ${listCommand}" to list them.`);
+    throw new CliError(
+      'refused',
+      `No ${kind} named "${query}". Run "printraft ${listCommand}" to list them.`,
+    );
   if (duplicate === undefined) return match;
-  throw new Failure(
+  throw new CliError(
     'refused',
     `More than one ${kind} is named "${query}". Use an ID from "printraft ${listCommand}".`,
   );
@@ -248,9 +250,14 @@ function findOne<T extends Readonly<{ id: string; name: string }>>(
  * Writes a key file that only its owner can read, and never overwrites a file. On failure, the file is deleted and
  * the key revoked.
  */
-async function createKeyFile(api: Shop, path: string, label: string, hours: number): Promise<NewInvitation> {
+async function createKeyFile(
+  api: ShopApi,
+  path: string,
+  label: string,
+  hours: number,
+): Promise<NewInvitation> {
   const file = await open(path, 'wx', 0o600).catch((cause: unknown) => {
-    throw new Failure('refused', `Cannot create ${path}: ${describeFsError(cause)}.`, { cause });
+    throw new CliError('refused', `Cannot create ${path}: ${describeFsError(cause)}.`, { cause });
   });
   let key: NewInvitation | null = null;
   try {
@@ -264,8 +271,8 @@ async function createKeyFile(api: Shop, path: string, label: string, hours: numb
     await file.close().catch(() => undefined);
     await rm(path, { force: true });
     if (key !== null) await api.manage({ action: 'revoke', id: key.id });
-    if (cause instanceof Failure) throw cause;
-    throw new Failure('refused', `Cannot write ${path}: ${describeFsError(cause)}.`, { cause });
+    if (cause instanceof CliError) throw cause;
+    throw new CliError('refused', `Cannot write ${path}: ${describeFsError(cause)}.`, { cause });
   }
 }
 
@@ -277,7 +284,7 @@ function describeFsError(cause: unknown): string {
 }
 
 function formatMembers(members: readonly Member[]): string {
-  return table(
+  return formatTable(
     [
       { title: 'WORKSTATION', cell: ({ name }) => name },
       { title: 'STATE', cell: memberState },
@@ -303,12 +310,12 @@ function formatVoterChanges({ members, reasons }: Membership): string {
     reasons.length === 0 ? ['This workstation has made no voter changes since it started.'] : [...reasons];
   const leader = members.find((member) => member.leader && !member.self);
   if (leader !== undefined) lines.push(`For recent changes, run this command on the leader, ${leader.name}.`);
-  return lines.map((line) => `${visible(line)}\n`).join('');
+  return lines.map((line) => `${escapeText(line)}\n`).join('');
 }
 
 function formatRequests(requests: readonly JoinRequest[]): string {
   if (requests.length === 0) return 'No join requests.\n';
-  return table(
+  return formatTable(
     [
       { title: 'NAME', cell: ({ name }) => name },
       { title: 'CODE', cell: ({ digits }) => digits },
@@ -321,7 +328,7 @@ function formatRequests(requests: readonly JoinRequest[]): string {
 
 function formatInvitations(invitations: readonly OpenInvitation[]): string {
   if (invitations.length === 0) return 'No open invitations.\n';
-  return table(
+  return formatTable(
     [
       { title: 'INVITATION', cell: ({ label }) => (label === '' ? '–' : label) },
       { title: 'KIND', cell: ({ kind }) => (kind === 'keyFile' ? 'key file' : 'text') },

@@ -3,10 +3,8 @@ import type { Command } from 'commander';
 import type { FilamentRow, JobRow, PrinterRow } from '../../../shared/contract/v1.ts';
 import { UsageError } from '../../flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
-import { parseGrams } from '../grams.ts';
-import type { NewFilament, NewJob, NewPrinter } from '../shop.ts';
-import { table } from '../table.ts';
-import { formatTime } from '../text.ts';
+import { parseGrams, formatTable, formatTime } from '../format.ts';
+import type { NewFilament, NewJob, NewPrinter } from '../api.ts';
 
 export function addRecordCommands(program: Command, context: CliContext): void {
   addPrinterCommands(program.command('printers').description('List and add printers.'), context);
@@ -132,7 +130,7 @@ export function withStatusLabels(message: string): string {
 
 function formatPrinters(printers: readonly PrinterRow[]): string {
   if (printers.length === 0) return 'No printers found.\n';
-  return table(
+  return formatTable(
     [
       { title: 'PRINTER', cell: ({ id }) => id },
       { title: 'COMPANY', cell: ({ company }) => company },
@@ -144,7 +142,7 @@ function formatPrinters(printers: readonly PrinterRow[]): string {
 
 function formatSpools(filaments: readonly FilamentRow[]): string {
   if (filaments.length === 0) return 'No spools found.\n';
-  return table(
+  return formatTable(
     [
       { title: 'SPOOL', cell: ({ id }) => id },
       { title: 'TYPE', cell: ({ type }) => type },
@@ -158,7 +156,7 @@ function formatSpools(filaments: readonly FilamentRow[]): string {
 
 export function formatJobs(jobs: readonly JobRow[]): string {
   if (jobs.length === 0) return 'No jobs found.\n';
-  return table(
+  return formatTable(
     [
       { title: 'JOB', cell: ({ id }) => id },
       { title: 'STATUS', cell: ({ status }) => statusLabel(status) },

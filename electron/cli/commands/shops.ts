@@ -5,10 +5,9 @@ import { type Address, formatAddress, readLinkAddress } from '../../../shared/co
 import type { Action, Lobby } from '../../../shared/contract/membership.ts';
 import { UsageError } from '../../flags.ts';
 import type { CliContext } from '../context.ts';
-import { Failure } from '../failure.ts';
-import type { Shop } from '../shop.ts';
-import { table } from '../table.ts';
-import { visible } from '../text.ts';
+import { CliError } from '../errors.ts';
+import type { ShopApi } from '../api.ts';
+import { formatTable, escapeText } from '../format.ts';
 
 const POLL_INTERVAL_MS = 200;
 /** After this the command exits, and the workstation keeps trying. */
@@ -40,7 +39,7 @@ export function addShopCommands(program: Command, context: CliContext): void {
         ({ shop }) => shop.toLowerCase() === target.toLowerCase(),
       );
       if (duplicate !== undefined)
-        throw new Failure('refused', `More than one shop is named "${target}". Use an address instead.`);
+        throw new CliError('refused', `More than one shop is named "${target}". Use an address instead.`);
       await sendAndWait(
         context,
         match === undefined
@@ -54,9 +53,9 @@ export function addShopCommands(program: Command, context: CliContext): void {
     .description('Confirm the code shown on the other workstation, then wait for approval.')
     .action(async (code: string) => {
       const { joining } = await fetchJoinState(api());
-      if (joining.phase !== 'compare') throw new Failure('refused', 'There is no code to confirm.');
+      if (joining.phase !== 'compare') throw new CliError('refused', 'There is no code to confirm.');
       if (joining.digits !== code.replace(/\s/g, ''))
-        throw new Failure(
+        throw new CliError(
           'refused',
           `The codes do not match (this workstation has ${joining.digits}). Someone may be intercepting the connection.`,
         );
@@ -107,11 +106,11 @@ export function parsePeerAddress(text: string): Address {
   throw new UsageError(`Expected an address such as 192.168.1.7, cnc-pc:7100 or [fd00::7], not "${text}".`);
 }
 
-/** Rejects with Failure if the workstation is already in a shop. */
-async function fetchJoinState(api: Shop): Promise<Lobby> {
+/** Rejects with CliError if the workstation is already in a shop. */
+async function fetchJoinState(api: ShopApi): Promise<Lobby> {
   const { lobby, shop } = await api.membership();
   if (lobby !== null) return lobby;
-  throw new Failure('refused', `This workstation is already in the shop "${shop}".`);
+  throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
 
 /** Sends the action, then polls until joining succeeds, fails or needs its code confirmed. */
@@ -126,7 +125,7 @@ async function sendAndWait({ api, print, printSuccess }: CliContext, action: Act
       return;
     }
     ({ joining } = lobby);
-    if (joining.phase === 'failed') throw new Failure('refused', joining.sentence);
+    if (joining.phase === 'failed') throw new CliError('refused', joining.sentence);
     if (joining.phase === 'compare' && !joining.confirmed) {
       print(joining, formatProgress(joining));
       return;
@@ -134,20 +133,20 @@ async function sendAndWait({ api, print, printSuccess }: CliContext, action: Act
     await delay(POLL_INTERVAL_MS);
   }
   const status = 'sentence' in joining ? joining.sentence : 'The request has not been approved yet.';
-  throw new Failure(
+  throw new CliError(
     'unknown',
     `${status} Joining continues in the background; check with "printraft shops".`,
   );
 }
 
 function formatJoinState({ shops, joining, former }: Lobby): string {
-  const notice = former === null ? '' : `${visible(`${former.shop}: ${former.sentence}`)}\n`;
+  const notice = former === null ? '' : `${escapeText(`${former.shop}: ${former.sentence}`)}\n`;
   return notice + formatShops(shops) + formatProgress(joining);
 }
 
 function formatShops(shops: Lobby['shops']): string {
   if (shops.length === 0) return 'No shops found on this network.\n';
-  return table(
+  return formatTable(
     [
       { title: 'SHOP', cell: ({ shop }) => shop },
       { title: 'WORKSTATIONS', cell: ({ workstations }) => workstations.map(({ name }) => name).join(', ') },
@@ -166,10 +165,10 @@ function formatProgress(joining: Lobby['joining']): string {
       return '';
     case 'connecting':
     case 'failed':
-      return `${visible(joining.sentence)}\n`;
+      return `${escapeText(joining.sentence)}\n`;
     case 'compare':
       return joining.confirmed
-        ? `Waiting for a workstation in ${visible(joining.shop)} to approve code ${joining.digits}.\n`
-        : `Your code is ${joining.digits}. If a workstation in ${visible(joining.shop)} shows the same code, approve the request there, then run:\n\n  printraft shops confirm ${joining.digits}\n`;
+        ? `Waiting for a workstation in ${escapeText(joining.shop)} to approve code ${joining.digits}.\n`
+        : `Your code is ${joining.digits}. If a workstation in ${escapeText(joining.shop)} shows the same code, approve the request there, then run:\n\n  printraft shops confirm ${joining.digits}\n`;
   }
 }

@@ -6,8 +6,7 @@ import type { MembershipAnswer } from '../../../shared/contract/membership-rest.
 import type { Leader, NodeStatusAnswer, Peer } from '../../../shared/contract/v1.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import type { CliContext } from '../context.ts';
-import { table } from '../table.ts';
-import { visible } from '../text.ts';
+import { formatTable, escapeText } from '../format.ts';
 
 /** Null if the server has no membership endpoint, like the original Python system. */
 type Details = Pick<MembershipAnswer, 'mode' | 'members' | 'waitingFor'> | null;
@@ -56,7 +55,7 @@ function toRows(peers: readonly Peer[], leader: Leader | null, details: Details)
 
 function formatRows(rows: readonly Row[]): string {
   if (rows.length === 0) return 'This workstation is not in a shop yet.\n';
-  return table(
+  return formatTable(
     [
       { title: 'WORKSTATION', cell: ({ name }) => name },
       {
@@ -70,7 +69,7 @@ function formatRows(rows: readonly Row[]): string {
 
 function formatLeader(leader: Leader, details: Details): string {
   const name = details?.members.find(({ id }) => id === leader.node_id)?.name;
-  return `The leader is ${visible(name ?? `${leader.node_id} on ${formatAddress(leader)}`)}.\n`;
+  return `The leader is ${escapeText(name ?? `${leader.node_id} on ${formatAddress(leader)}`)}.\n`;
 }
 
 export function formatStatus({ leader, peers }: NodeStatusAnswer, details: Details = null): string {
@@ -83,7 +82,7 @@ export function formatStatus({ leader, peers }: NodeStatusAnswer, details: Detai
   const mode =
     details?.mode === 'readingOnly' ? 'Read-only: see the Shop page for details.' : 'Accepting changes.';
   const state = leaderName === undefined ? explainNoLeader(details) : `The leader is ${leaderName}. ${mode}`;
-  return `${count} ${visible(state)}\n\n${formatRows(rows)}`;
+  return `${count} ${escapeText(state)}\n\n${formatRows(rows)}`;
 }
 
 function explainNoLeader(details: Details): string {

@@ -1,4 +1,4 @@
-/** The calls of the original contract, typed: what a menu entry or a command does to a shop. */
+/** Typed wrappers for the REST endpoints that the CLI uses. */
 import {
   FilamentList,
   type FilamentRow,
@@ -15,8 +15,8 @@ import { ImportAnswer } from '../../shared/contract/imports.ts';
 import { DeviceAdded, DeviceList, DeviceRemoved } from '../../shared/contract/devices.ts';
 import { type Action, Managed, type NewInvitation } from '../../shared/contract/membership.ts';
 import { MembershipAnswer } from '../../shared/contract/membership-rest.ts';
-import { Failure } from './failure.ts';
-import type { WorkstationClient } from './workstation-client.ts';
+import { CliError } from './errors.ts';
+import type { RestClient } from './client.ts';
 
 export type NewPrinter = Readonly<{ id: string; company: string; model: string }>;
 /** Weights in grams. */
@@ -35,52 +35,60 @@ export type NewJob = Readonly<{
   weight: number;
 }>;
 
-/** Every call rejects with Failure. */
-export type Shop = Readonly<{
+/** All methods reject with CliError. */
+export type ShopApi = Readonly<{
   printers: () => Promise<PrinterRow[]>;
   addPrinter: (printer: NewPrinter) => Promise<void>;
   filaments: () => Promise<FilamentRow[]>;
   addFilament: (filament: NewFilament) => Promise<void>;
-  /** Those of one status, in any letter case, or all. */
+  /** Optionally filtered by status (case-insensitive). */
   jobs: (status?: string) => Promise<JobRow[]>;
   addJob: (job: NewJob) => Promise<void>;
   setJobStatus: (id: string, status: string) => Promise<void>;
   status: () => Promise<NodeStatusAnswer>;
   leader: () => Promise<LeaderAnswer>;
   peers: () => Promise<PeersAnswer>;
-  /** A table as CSV, or everything as JSON, as they are kept in a file. */
-  exported: (what: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
-  /** What a file would do. @param kind null: it is recognised */
-  planImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
-  /** Brings it in, all of it or nothing. */
-  bringIn: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
-  /** Of the workstation that is asked, not of the shop. */
+  /** Returns one table as CSV, or everything as JSON. */
+  exportFile: (name: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
+  /** Dry run of `importFile`. */
+  previewImport: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
+  /** Imports a file, or nothing if it has errors. A null `kind` is detected from the contents. */
+  importFile: (kind: FileKind | null, file: Uint8Array) => Promise<ImportAnswer>;
+  /** Devices belong to one workstation and are not replicated. */
   devices: () => Promise<DeviceList>;
   addDevice: (name: string) => Promise<DeviceAdded>;
   removeDevice: (name: string) => Promise<DeviceRemoved>;
-  /** Who belongs to the shop, or how this workstation could get into one. */
+  /** The shop's members, or the join state if the workstation is not in a shop. */
   membership: () => Promise<MembershipAnswer>;
-  /** Changes that. Resolves with the invitation where one was made. */
+  /** Performs a membership action. Resolves with the invitation, if it created one. */
   manage: (action: Action) => Promise<NewInvitation | null>;
 }>;
 
 const MEMBERSHIP = '/api/v2/membership';
 const DEVICES = '/api/v2/devices';
-const LOOK = 'printraft devices list tells; a device whose token nobody saw is to be removed.';
+const ADD_DEVICE_HINT = 'Run "printraft devices list". If the device is listed, remove it and add it again.';
 
-/** With what each begins: CSV with the mark that tells programs its encoding. */
-const BEGINS = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
+/** How a valid export starts. CSV starts with a byte order mark. */
+const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
 const importPath = (kind: FileKind | null) => `/api/v2/import/${kind ?? 'auto'}`;
 
-export function shopOf({ read, ask, text, write, once, change }: WorkstationClient): Shop {
+export function createShopApi({
+  read,
+  query,
+  text,
+  write,
+  writeWithResult,
+  writeWithoutRetry,
+}: RestClient): ShopApi {
   return {
-    exported: (what, consistency) =>
-      what === 'everything'
-        ? text(`/api/v2/export?consistency=${consistency}`, BEGINS.json)
-        : text(`/api/v2/export/${what}?consistency=${consistency}`, BEGINS.csv),
-    planImport: (kind, file) =>
-      ask({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportAnswer),
-    bringIn: (kind, file) => once({ method: 'POST', path: importPath(kind), file }, ImportAnswer),
+    exportFile: (name, consistency) =>
+      name === 'everything'
+        ? text(`/api/v2/export?consistency=${consistency}`, EXPORT_PREFIX.json)
+        : text(`/api/v2/export/${name}?consistency=${consistency}`, EXPORT_PREFIX.csv),
+    previewImport: (kind, file) =>
+      query({ method: 'POST', path: `${importPath(kind)}?dryRun=true`, file }, ImportAnswer),
+    importFile: (kind, file) =>
+      writeWithResult({ method: 'POST', path: importPath(kind), file }, ImportAnswer),
     printers: () => read('/api/v1/printers', PrinterList),
     addPrinter: (printer) => write('POST', '/api/v1/printers', printer),
     filaments: () => read('/api/v1/filaments', FilamentList),
@@ -109,26 +117,38 @@ export function shopOf({ read, ask, text, write, once, change }: WorkstationClie
     peers: () => read('/peers', PeersAnswer),
     devices: () => read(DEVICES, DeviceList),
     addDevice: (name) =>
-      change({ method: 'POST', path: DEVICES, body: { name }, answer: DeviceAdded, look: LOOK }),
+      writeWithoutRetry({
+        method: 'POST',
+        path: DEVICES,
+        body: { name },
+        schema: DeviceAdded,
+        hint: ADD_DEVICE_HINT,
+      }),
     membership: () => read(MEMBERSHIP, MembershipAnswer),
     manage: async (action) => {
-      const look = 'printraft members tells, and printraft invitations.';
-      const answer = await change({ method: 'POST', path: MEMBERSHIP, body: action, answer: Managed, look });
-      if (!answer.ok) throw new Failure('refused', answer.sentence);
-      return answer.invitation;
+      const hint = 'Check with "printraft members" or "printraft invitations".';
+      const result = await writeWithoutRetry({
+        method: 'POST',
+        path: MEMBERSHIP,
+        body: action,
+        schema: Managed,
+        hint,
+      });
+      if (!result.ok) throw new CliError('refused', result.sentence);
+      return result.invitation;
     },
     removeDevice: (name) =>
-      change({
+      writeWithoutRetry({
         method: 'DELETE',
         path: `${DEVICES}/${encodeURIComponent(name)}`,
-        answer: DeviceRemoved,
-        look: 'printraft devices list tells.',
+        schema: DeviceRemoved,
+        hint: 'Check with "printraft devices list".',
       }),
   };
 }
 
-/** The contract answers 404, which means here what 503 means elsewhere: no majority. */
+/** `/leader` returns 404 when there is no majority, where other endpoints return 503. */
 function noLeader(cause: unknown): never {
-  if (!(cause instanceof Failure) || cause.reason !== 'refused') throw cause;
-  throw new Failure('unavailable', cause.message, { cause });
+  if (!(cause instanceof CliError) || cause.reason !== 'refused') throw cause;
+  throw new CliError('unavailable', cause.message, { cause });
 }

@@ -1,0 +1,126 @@
+/** Sends one HTTP request. Errors distinguish "not sent" from "possibly received", which matters for writes. */
+import { request } from 'node:http';
+import type { ClientRequest, IncomingMessage } from 'node:http';
+import { formatAddress } from '../../shared/contract/address.ts';
+import { messageOf } from '../../shared/contract/message-of.ts';
+import type { Address } from '../links/types.ts';
+
+export type HttpRequest = Readonly<{
+  method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
+  /** Percent-encoded, including the query string. */
+  path: string;
+  /** Sent as JSON. */
+  body?: object;
+  /** Sent as raw bytes instead of `body`. */
+  file?: Uint8Array;
+  /** The `Idempotency-Key`. */
+  key?: string;
+}>;
+
+export type HttpResponse = Readonly<{ status: number; text: string }>;
+
+/** Sends a request. Rejects with NotSentError, ResponseLostError or InvalidResponseError. */
+export type Transport = (call: HttpRequest, signal: AbortSignal) => Promise<HttpResponse>;
+
+/** The request never reached a server. */
+export class NotSentError extends Error {
+  override readonly name = 'NotSentError';
+}
+
+/** The server may have received the request, but no complete response arrived. */
+export class ResponseLostError extends Error {
+  override readonly name = 'ResponseLostError';
+}
+
+/** The response is not valid HTTP, or is too large. */
+export class InvalidResponseError extends Error {
+  override readonly name = 'InvalidResponseError';
+}
+
+export type Limits = Readonly<{
+  /** Longest wait between bytes. A workstation responds within 7 s. */
+  idleTimeoutMs: number;
+  /** Longest wait for the complete response. */
+  totalTimeoutMs: number;
+  /** Response size limit. A list of 100,000 jobs is about 25 MB. */
+  bytes: number;
+}>;
+
+const LIMITS: Limits = { idleTimeoutMs: 10_000, totalTimeoutMs: 60_000, bytes: 256 * 1024 * 1024 };
+
+export function createTransport(address: Address, limits: Limits = LIMITS): Transport {
+  const target = formatAddress(address);
+  return (call, signal) =>
+    new Promise((resolve, reject) => {
+      let isConnected = false;
+      let outgoing: ClientRequest | undefined;
+      const fail = (cause: unknown) => {
+        clearTimeout(timer);
+        reject(classifyError(target, isConnected, cause));
+        outgoing?.destroy();
+      };
+      const timeOut = (what: string, ms: number) => fail(new Error(`no ${what} within ${ms / 1000} s`));
+      const timer = setTimeout(
+        () => timeOut('complete response', limits.totalTimeoutMs),
+        limits.totalTimeoutMs,
+      );
+      try {
+        outgoing = send(address, call, signal);
+      } catch (cause) {
+        // The host name is not valid in a header.
+        fail(cause);
+        return;
+      }
+      outgoing.once('socket', (socket) => socket.once('connect', () => (isConnected = true)));
+      outgoing.setTimeout(limits.idleTimeoutMs, () => timeOut('response', limits.idleTimeoutMs));
+      outgoing.on('error', fail);
+      // Covers upgrades and empty responses. Has no effect once the promise has resolved.
+      outgoing.once('close', () => fail(new Error('the connection was closed')));
+      outgoing.once('response', (response) => {
+        readBody(response, limits.bytes).then((text) => {
+          clearTimeout(timer);
+          resolve({ status: response.statusCode ?? 0, text });
+        }, fail);
+      });
+    });
+}
+
+function send(
+  { host, port }: Address,
+  { method, path, body, file, key }: HttpRequest,
+  signal: AbortSignal,
+): ClientRequest {
+  const payload = file ?? (body === undefined ? undefined : JSON.stringify(body));
+  const type = file === undefined ? 'application/json' : 'application/octet-stream';
+  const headers = {
+    accept: 'application/json',
+    ...(payload === undefined ? {} : { 'content-type': type, 'content-length': Buffer.byteLength(payload) }),
+    ...(key === undefined ? {} : { 'idempotency-key': key }),
+  };
+  // No keep-alive: the server could close an idle connection just as it is reused.
+  const outgoing = request({ host, port, method, path, headers, agent: false, signal });
+  outgoing.end(payload);
+  return outgoing;
+}
+
+/** Rejects if the body is truncated, or with InvalidResponseError if it exceeds `limit` bytes. */
+async function readBody(response: IncomingMessage, limit: number): Promise<string> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of response as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > limit) throw new InvalidResponseError(`the response exceeds ${limit} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString('utf8');
+}
+
+function classifyError(target: string, isConnected: boolean, cause: unknown): Error {
+  if (cause instanceof InvalidResponseError) return cause;
+  const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
+  // HPE_ codes come from Node's HTTP parser.
+  if (code.startsWith('HPE_')) return new InvalidResponseError('the response is not HTTP', { cause });
+  if (!isConnected) return new NotSentError(`Cannot connect to a workstation at ${target}`, { cause });
+  const detail = code === 'ECONNRESET' ? 'the connection was closed' : messageOf(cause);
+  return new ResponseLostError(`the workstation at ${target} did not respond (${detail})`, { cause });
+}
