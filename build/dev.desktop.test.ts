@@ -16,7 +16,7 @@ const dev = (root: string, electron: string, flags: readonly string[]) =>
 const BUILT_MS = 120_000;
 const BUILT = { timeout: BUILT_MS };
 
-const OPEN_NOW = 'PrintRaft is open in its window';
+const OPEN_NOW = 'The PrintRaft window is open';
 
 /** Resolves once the app was open this often. */
 const opened = (npm: Npm, times: number) =>
@@ -26,7 +26,7 @@ const NAVIGATION = 'renderer/shell/navigation.tsx';
 const LABEL = '{t(`shell.screens.${each}`)}';
 const MACHINES = "{'Machines'}";
 const SENTENCES = 'electron/launch/sentences.ts';
-const OPEN = "open: 'PrintRaft is open in its window.'";
+const OPEN = "open: 'The PrintRaft window is open.'";
 
 // Who is whose child is read from /proc.
 describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT_MS }, () => {
@@ -68,15 +68,18 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     expect(await npm.kill('SIGTERM')).toEqual({ code: 0, signal: null });
     await untilGone(family);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
-    expect(npm.stderr).not.toMatch(/without a window|was ended/);
+    expect(npm.stderr).not.toMatch(/without a window|was killed/);
   });
 
   it('without a window serves the changed page to the browser, and ends with Ctrl-C', async () => {
     const copy = await copyProject();
     const { http, flags } = await ownPlace();
     const npm = dev(copy.root, '/nowhere', flags);
-    await npm.said(/^ELECTRON_OVERRIDE_DIST_PATH names .*, so PrintRaft runs without a window\.$/m, BUILT_MS);
-    await npm.said(/Ctrl-C stops it/);
+    await npm.said(
+      /^ELECTRON_OVERRIDE_DIST_PATH is set to .*\. Starting PrintRaft without a window\.$/m,
+      BUILT_MS,
+    );
+    await npm.said(/Press Ctrl-C to stop/);
     const html = async () => (await fetch(`http://127.0.0.1:${http}/`)).text();
     const before = await html();
     expect(before).not.toContain('<meta name="changed"');
@@ -89,7 +92,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     expect(await beingRead.readFile('utf8')).toBe(before);
 
     await copy.edit(SENTENCES, OPEN, OPEN.replace('is open', 'lies open'));
-    await until('another workstation', () => npm.times(/Ctrl-C stops it/) === 2, BUILT_MS);
+    await until('another workstation', () => npm.times(/Press Ctrl-C to stop/) === 2, BUILT_MS);
     const family = npm.family();
     for (const pid of family) killIfThere(pid, 'SIGINT');
     expect(await npm.ended).toEqual({ code: 0, signal: null });

@@ -72,7 +72,7 @@ async function connect(url: string): Promise<WebSocket> {
       socket.once('error', resolve);
     });
     if (failure === null) return socket;
-    if (performance.now() > end) throw new FillError(`no workstation answers at ${url}`, { cause: failure });
+    if (performance.now() > end) throw new FillError(`cannot connect to ${url}`, { cause: failure });
     await delay(100);
   }
 }
@@ -92,7 +92,7 @@ async function execute(
     if ('result' in reply) return Result.parse(reply.result).ok;
     // The first leader may not be there yet; the same key again is safe.
     if (!PASSING.has(reply.error.code) || performance.now() > end) {
-      throw new FillError(`a record was not taken: ${reply.error.message}`);
+      throw new FillError(`a record was rejected: ${reply.error.message}`);
     }
     await delay(100);
   }

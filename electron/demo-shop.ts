@@ -87,7 +87,7 @@ export class DemoShop {
       const pid = await readFile(join(this.directory(number), 'printraft.pid'), 'utf8').catch(() => '');
       const process = pid === '' ? '' : ` (process ${pid.trim()})`;
       throw new DemoError(
-        `Workstation ${number} is still running${process}; stop it first, or start just a missing one with --only N.`,
+        `Workstation ${number} is still running${process}. Stop it first, or use --only N to restart a stopped workstation.`,
         { cause },
       );
     }
@@ -97,7 +97,7 @@ export class DemoShop {
   async assertPresent(number: number): Promise<void> {
     if ((await readBelonging(this.directory(number))) !== null) return;
     throw new DemoError(
-      `The records of workstation ${number} are gone from ${this.directory(number)}; --fresh starts a new shop with all three.`,
+      `The data for workstation ${number} is missing from ${this.directory(number)}. Use --fresh to create a new demo shop.`,
     );
   }
 

@@ -69,7 +69,7 @@ async function sentenceOf(entry: RunningEntry): Promise<string> {
   return entry.stderr.slice('printraft: '.length, -1);
 }
 
-const READY = /Ctrl-C stops what this command started/;
+const READY = /Press Ctrl-C to stop/;
 /** Until three workstations run and the sample records are in, one after the other, on a machine with much else to do. */
 const READY_MS = 120_000;
 
@@ -86,13 +86,13 @@ it('shows a filled shop, goes on without a killed workstation, and --only brings
 
   const running = run();
   expect(await sentenceOf(running)).toBe(
-    `Workstation 1 is still running (process ${await pid(1)}); stop it first, or start just a missing one with --only N.`,
+    `Workstation 1 is still running (process ${await pid(1)}). Stop it first, or use --only N to restart a stopped workstation.`,
   );
   expect(await sentenceOf(run('--fresh'))).toMatch(/^Workstation 1 is still running /);
   expect(await sentenceOf(run('--only', '2'))).toMatch(/^Workstation 2 is still running /);
 
   process.kill(await pid(2), 'SIGKILL');
-  await first.said(/Workstation 2 ended \(SIGKILL\)/);
+  await first.said(/Workstation 2 exited \(SIGKILL\)/);
   await untilAdded(url(1), 'New-1');
   expect(first.isRunning).toBe(true);
   expect(await count(url(2), 'printers')).toBeNull();
@@ -138,7 +138,7 @@ it('says which port is taken, and for whom, and starts nobody', async () => {
   onTestFinished(() => void server.close());
   const entry = run();
   expect(await sentenceOf(entry)).toBe(
-    `Port ${http + 1}, which the console of workstation 2 needs, is taken by another program.`,
+    `Port ${http + 1} is already in use. Workstation 2 needs it for its console.`,
   );
   for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
 });
@@ -150,14 +150,14 @@ it('never brings a workstation back under its name without its records', async (
   await first.kill('SIGINT');
   const gone = join(cwd, '.demo', '3');
   await rm(gone, { recursive: true });
-  const sentence = `The records of workstation 3 are gone from ${gone}; --fresh starts a new shop with all three.`;
+  const sentence = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
   expect(await sentenceOf(run('--only', '3'))).toBe(sentence);
   expect(await sentenceOf(run())).toBe(sentence);
 });
 
 it.each([
   { args: ['--quick'], says: "Unknown option '--quick'. See --help." },
-  { args: ['--only', '1'], says: 'There is no demo shop in .demo yet; start it without --only.' },
+  { args: ['--only', '1'], says: 'There is no demo shop in .demo yet. Run without --only to create one.' },
 ])('answers $args in a sentence', async ({ args, says }) => {
   const { run, cwd } = await demo();
   expect(await sentenceOf(run(...args))).toBe(says);

@@ -44,10 +44,10 @@ async function main(): Promise<void> {
     say(`  ${number}  ${memberOf(cluster, number).name.padEnd(10)} ${url}  (process ${String(child.pid)})`);
   }
   if (options.only === null) {
-    say('Open two of the consoles and change something in one: the other follows.');
-    say('Kill a process (kill -9) and go on working; npm run demo -- --only N starts number N again.');
+    say('Open two of these addresses. Changes you make in one appear in the other.');
+    say('To try failover, kill -9 one process and keep working. Restart it with: npm run demo -- --only N');
   }
-  say('Ctrl-C stops what this command started.');
+  say('Press Ctrl-C to stop.');
 }
 
 /** Everything that can be in the way is found before anything is started. */
@@ -60,10 +60,10 @@ async function prepare(
   if (options.fresh) await shop.wipe();
   if (!shop.exists) {
     if (options.only !== null)
-      throw new DemoError('There is no demo shop in .demo yet; start it without --only.');
+      throw new DemoError('There is no demo shop in .demo yet. Run without --only to create one.');
     await shop.create(options.ports, !options.empty);
   } else if (options.empty) {
-    say('The shop in .demo goes on as it is; --fresh --empty starts an empty one.');
+    say('Using the existing shop in .demo. Use --fresh --empty to replace it with an empty one.');
   }
   const cluster = await shop.read();
   for (const number of numbers) {
@@ -71,11 +71,11 @@ async function prepare(
     const { http, link } = memberOf(cluster, number);
     for (const [what, place] of [
       ['console', http],
-      ['link to the others', link],
+      ['peer connections', link],
     ] as const) {
       if (await isFree(place)) continue;
       throw new DemoError(
-        `Port ${place.port}, which the ${what} of workstation ${number} needs, is taken by another program.`,
+        `Port ${place.port} is already in use. Workstation ${number} needs it for its ${what}.`,
       );
     }
   }
@@ -97,7 +97,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   child.once('exit', (code, signal) =>
-    say(`Workstation ${number} ended (${signal ?? `code ${String(code)}`}).`),
+    say(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
   );
   return { number, url: `http://${formatAddress(http)}`, child };
 }
@@ -119,7 +119,7 @@ async function fill(shop: DemoShop, url: string): Promise<void> {
     await shop.filledUp();
   } catch (cause) {
     const why = messageOf(cause);
-    say(`The sample records are not all in (${why}); the next npm run demo goes on with them.`);
+    say(`Could not load all the sample data (${why}). Run npm run demo again to load the rest.`);
   }
 }
 

@@ -61,9 +61,9 @@ describe('npm start without a window', () => {
     const data = join(await emptyPlace(), 'deep', 'data');
     const { url, args } = await places();
     const first = started('start', args, { env: { ...WINDOWLESS, PRINTRAFT_DATA: data } });
-    await first.said(/Ctrl-C stops it/);
+    await first.said(/Press Ctrl-C to stop/);
     expect(first.stdout).toContain(`Open ${url} in a browser.`);
-    expect(first.stdout).toContain(`Its records are in ${data}.`);
+    expect(first.stdout).toContain(`Data is stored in ${data}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
     expect(await addPrinter(url, 'MK4S-1')).toBe(503);
     expect(await manage(url, founding('Northside'))).toBe(200);
@@ -73,7 +73,7 @@ describe('npm start without a window', () => {
     expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
 
     const second = started('start', args, { env: { ...WINDOWLESS, PRINTRAFT_DATA: data } });
-    await second.said(/Ctrl-C stops it/);
+    await second.said(/Press Ctrl-C to stop/);
     await until('the printers again', async () => (await fetch(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toMatchObject([{ id: 'MK4S-1' }]);
   });
@@ -82,11 +82,11 @@ describe('npm start without a window', () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const first = started('start', ['--data', data, '--found', 'A', ...args], { env: WINDOWLESS });
-    await first.said(/Ctrl-C stops it/);
+    await first.said(/Press Ctrl-C to stop/);
     await until('a written printer', async () => (await addPrinter(url, 'XL-1')) === 201);
     await first.kill();
     const second = started('start', ['--data', data, ...args], { env: WINDOWLESS });
-    await second.said(/Ctrl-C stops it/);
+    await second.said(/Press Ctrl-C to stop/);
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('XL-1'));
   });
 
@@ -99,7 +99,7 @@ describe('npm start without a window', () => {
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as { founding: object };
     expect(shop.founding).toMatchObject({ shop: 'Northside' });
     const start = started('start', ['--data', data, ...args], { env: WINDOWLESS });
-    await start.said(/Ctrl-C stops it/);
+    await start.said(/Press Ctrl-C to stop/);
 
     const help = started('start', ['--help']);
     expect((await help.ended).code).toBe(0);

@@ -59,8 +59,8 @@ async function runWithoutWindow(options: Options): Promise<void> {
   const directory = directoryOf(options);
   const running = await runProcess({ directory, http, link, lanHttp, intent: await intentOf(options) });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);
-  print(`Its records are in ${directory}.`);
-  print('Ctrl-C stops it.');
+  print(`Data is stored in ${directory}.`);
+  print('Press Ctrl-C to stop.');
 }
 
 main().catch(die);

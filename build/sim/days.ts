@@ -50,7 +50,9 @@ function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: Si
         ),
       );
     } catch (cause) {
-      throw new Error(`seed ${seed}: ${String(cause)}\nagain: ${again} --seed ${seed} --trace`, { cause });
+      throw new Error(`seed ${seed}: ${String(cause)}\nTo reproduce: ${again} --seed ${seed} --trace`, {
+        cause,
+      });
     }
   }
   const mean = (column: (result: DaysResult) => number) =>

@@ -28,7 +28,7 @@ async function tell(name: LevelName, seed: number, steps: number, options: SimOp
   const lines: string[] = [];
   const why = await failureOf(level, seed, { ...own, without, trace: (line) => lines.push(line) });
   print(`${name}, seed ${seed}: ${why ?? 'fails only sometimes, so the simulator is not deterministic'}`);
-  if (options.shrink) print(`${steps - without.size} of ${steps} steps are enough:`);
+  if (options.shrink) print(`Reduced to ${steps - without.size} of ${steps} steps:`);
   for (const line of options.shrink ? lines : lines.slice(-LINES)) print(`  ${line.slice(0, 240)}`);
   const { nodes } = options;
   const flags = [
@@ -37,7 +37,7 @@ async function tell(name: LevelName, seed: number, steps: number, options: SimOp
     `--steps ${steps}`,
     ...(nodes === undefined ? [] : [`--nodes ${nodes}`]),
   ];
-  print(`again: npm run sim -- ${flags.join(' ')}`);
+  print(`To reproduce: npm run sim -- ${flags.join(' ')}`);
 }
 
 /** @returns whether nothing was wrong */
@@ -55,7 +55,7 @@ async function runLevel(name: LevelName, options: SimOptions): Promise<boolean> 
     }
   }
   const seconds = Number((process.hrtime.bigint() - began) / 1_000_000n) / 1_000;
-  print(`${name}: ${seeds} seeds of ${steps} steps in ${seconds.toFixed(1)} s: nothing wrong`);
+  print(`${name}: ${seeds} seeds of ${steps} steps in ${seconds.toFixed(1)} s: passed`);
   print(`  ${figuresLine(sum(all))}`);
   return true;
 }

@@ -98,5 +98,5 @@ export function whyUnfetched(stderr: string): string {
   // Node before 20.19, and from 21 to 22.11, cannot `require` the ES module that it is made of.
   if (stderr.includes('ERR_REQUIRE_ESM')) return sentences.nodeTooOld(process.versions.node);
   const reason = /^(?:\w*Error): (.+)$/m.exec(stderr)?.[1];
-  return sentences.unfetched(reason?.trim() ?? 'it does not say why');
+  return sentences.unfetched(reason?.trim() ?? 'unknown error');
 }

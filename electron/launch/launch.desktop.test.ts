@@ -17,12 +17,12 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
   it('opens the app on this workstation, says where things are, and SIGTERM to npm ends all of it', async () => {
     const { data, http, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
-    await npm.said(/Quit in its menu ends it, and so does Ctrl-C here\.\n/);
+    await npm.said(/Quit from its menu or press Ctrl-C here\.\n/);
     expect(npm.stdout).toContain(
       [
-        'PrintRaft is open in its window.',
-        `REST and the same console answer at http://127.0.0.1:${http}.`,
-        `Its records are in ${data}.`,
+        'The PrintRaft window is open.',
+        `The web console and REST API are at http://127.0.0.1:${http}.`,
+        `Data is stored in ${data}.`,
       ].join('\n'),
     );
     expect(npm.stderr).not.toMatch(/without a window|:ERROR:/);
@@ -43,14 +43,14 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     const { data, flags } = await ownPlace();
     const electron = await openElectron();
     const first = start(electron, flags);
-    await first.said(/PrintRaft is open in its window/);
+    await first.said(/The PrintRaft window is open/);
     await closeWindow(first);
     await until('a hidden window', async () => !(await isShown(first)));
 
     const second = start(electron, ['--data', data]);
     expect(await second.ended).toEqual({ code: 0, signal: null });
     expect(second.stderr).toContain('PrintRaft is open already; its window is shown.\n');
-    expect(second.stdout + second.stderr).not.toMatch(/without a window|is open in its window/);
+    expect(second.stdout + second.stderr).not.toMatch(/without a window|window is open/);
     await until('the window', () => isShown(first));
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
   });
@@ -58,19 +58,19 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
   it('Ctrl-C, which a terminal sends to everybody at once, ends it as cleanly', async () => {
     const { data, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
-    await npm.said(/PrintRaft is open in its window/);
+    await npm.said(/The PrintRaft window is open/);
     const family = npm.family();
     for (const pid of family) killIfThere(pid, 'SIGINT');
     expect(await npm.ended).toEqual({ code: 0, signal: null });
     await untilGone(family);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
-    expect(npm.stderr).not.toContain('was ended');
+    expect(npm.stderr).not.toContain('was killed');
   });
 
   it('killed outright itself, it leaves no app behind that nobody could stop', async () => {
     const { data, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
-    await npm.said(/PrintRaft is open in its window/);
+    await npm.said(/The PrintRaft window is open/);
     const [, launcher = 0, ...others] = npm.family();
     process.kill(launcher, 'SIGKILL');
     await untilGone(others);

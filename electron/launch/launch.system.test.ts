@@ -19,9 +19,9 @@ const isRunning = (pid: number) => {
 
 /** The one sentence about why there is no window, once the same workstation answers in this very process. */
 async function fallback({ http, data }: Project, start: RunningProcess): Promise<string> {
-  await start.said(/Ctrl-C stops it/);
+  await start.said(/Press Ctrl-C to stop/);
   expect(start.stdout).toContain(
-    `PrintRaft is running. Open http://127.0.0.1:${http} in a browser.\nIts records are in ${data}.\n`,
+    `PrintRaft is running. Open http://127.0.0.1:${http} in a browser.\nData is stored in ${data}.\n`,
   );
   const console = await fetch(`http://127.0.0.1:${http}/`, { headers: { accept: 'text/html' } });
   expect(await console.text()).toContain('<title>PrintRaft');
@@ -32,8 +32,8 @@ async function fallback({ http, data }: Project, start: RunningProcess): Promise
   expect(printers).toEqual([]);
   expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${start.pid}\n`);
   expect(await start.kill('SIGTERM')).toEqual({ code: 0, signal: null });
-  expect(start.stderr).toMatch(/^[^\n]+, so PrintRaft runs without a window\.\n$/);
-  return start.stderr.replace(', so PrintRaft runs without a window.\n', '');
+  expect(start.stderr).toMatch(/^[^\n]+\. Starting PrintRaft without a window\.\n$/);
+  return start.stderr.replace('. Starting PrintRaft without a window.\n', '');
 }
 
 /** Puts a program where the package keeps Electron's. */
@@ -54,9 +54,9 @@ describe('without a display', () => {
     // A window is waited for longer than that, and so is what is fetched.
     expect(performance.now() - began).toBeLessThan(20_000);
     expect(await fallback(project, start)).toBe(
-      'There is no display here (neither DISPLAY nor WAYLAND_DISPLAY is set)',
+      'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
     );
-    expect(start.stdout).not.toContain('Fetching');
+    expect(start.stdout).not.toContain('Downloading');
     expect(existsSync(join(project.root, 'node_modules/electron/fetched'))).toBe(false);
   });
 });
@@ -64,17 +64,17 @@ describe('without a display', () => {
 describe('without Electron', () => {
   it.each([
     ['refused', 'console.error("TypeError: fetch failed\\n    at x"); process.exit(1)', /\(fetch failed\)$/],
-    ['a lie', '', /\(it is still not where it should be\)$/],
+    ['a lie', '', /\(the executable is still missing\)$/],
     [
       'impossible on this Node.js',
       'console.error("Error [ERR_REQUIRE_ESM]: require() of ES Module"); process.exit(1)',
-      /^Node\.js \S+ cannot run what fetches Electron/,
+      /^Node\.js \S+ cannot run the Electron installer/,
     ],
   ])('it tries to fetch it, and where that is %s says so within seconds', async (_, script, says) => {
     const project = await createProject();
     await project.electron('install.js', script);
     const start = project.start();
-    await start.said(/Fetching Electron, .* for at most 60 s/);
+    await start.said(/Downloading Electron .* timeout 60 s/);
     expect(await fallback(project, start)).toMatch(says);
   });
 
@@ -90,7 +90,7 @@ describe('without Electron', () => {
     );
     const start = project.start();
     expect(await start.ended).toEqual({ code: 0, signal: null });
-    expect(start.stdout).toContain('PrintRaft is open in its window');
+    expect(start.stdout).toContain('The PrintRaft window is open');
   });
 
   it('Ctrl-C while it is fetched ends both, and no workstation is started', async () => {
@@ -108,7 +108,7 @@ describe('without Electron', () => {
     await project.electron('install.js', LEAVES_A_MARK);
     const nowhere = await emptyPlace();
     expect(await fallback(project, project.start({ ELECTRON_OVERRIDE_DIST_PATH: nowhere }))).toBe(
-      `ELECTRON_OVERRIDE_DIST_PATH names ${nowhere}, where there is no electron`,
+      `ELECTRON_OVERRIDE_DIST_PATH is set to ${nowhere}, which does not contain electron`,
     );
     expect(existsSync(join(project.root, 'node_modules/electron/fetched'))).toBe(false);
   });
@@ -119,14 +119,14 @@ describe('an app that ends before its window is there', () => {
     [
       'crashes',
       'process.kill(process.pid, "SIGSEGV")',
-      /^The app ended .* \(SIGSEGV: most likely the display/,
+      /^The app exited .* \(SIGSEGV: most likely the display/,
     ],
-    ['ends with the code of a crash', 'process.exit(139)', /^The app ended .* \(exit code 139: most likely/],
-    ['ends with 1', 'process.exit(1)', /^The app ended before its window was there \(exit code 1\)$/],
+    ['ends with the code of a crash', 'process.exit(139)', /^The app exited .* \(exit code 139: most likely/],
+    ['ends with 1', 'process.exit(1)', /^The app exited before its window opened \(exit code 1\)$/],
     [
       'finds no display',
       'console.error("[1:1125/205340.4:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY"); process.exit(139)',
-      /^The display cannot be used/,
+      /^Cannot connect to the display/,
     ],
   ])('and %s is followed by the same workstation without one', async (_, script, says) => {
     const project = await createProject();
@@ -141,14 +141,14 @@ describe('an app that ends before its window is there', () => {
       '#!/bin/sh\necho "$0: error while loading shared libraries: libgtk-3.so.0: cannot open" >&2; exit 127\n',
     );
     const start = project.start();
-    await start.said(/Ctrl-C stops it/);
-    await start.said(/\nElectron, which shows the window, needs libgtk-3\.so\.0, which is not /);
+    await start.said(/Press Ctrl-C to stop/);
+    await start.said(/\nElectron needs libgtk-3\.so\.0, which is not /);
   });
 
   it('or that is no program is told of by its path', async () => {
     const project = await createProject();
     const file = await installed(project, 'text', 0o644);
-    expect(await fallback(project, project.start())).toBe(`${file} cannot be run (EACCES)`);
+    expect(await fallback(project, project.start())).toBe(`Cannot run ${file} (EACCES)`);
   });
 
   it('with 0, as a second one does whose window is open already, ends this too', async () => {
@@ -200,6 +200,6 @@ describe('an app that lives', () => {
     await installed(project, program('process.send("ready", () => process.exit(3))'));
     const start = project.start();
     expect(await start.ended).toEqual({ code: 3, signal: null });
-    expect(start.stderr).toBe('The app ended (exit code 3).\n');
+    expect(start.stderr).toBe('The app exited (exit code 3).\n');
   });
 });

@@ -54,7 +54,7 @@ export async function launch(options: LaunchOptions): Promise<Launched> {
     planned = plan();
   }
   if (planned.kind === 'fetch') {
-    return { kind: 'windowless', why: sentences.unfetched('it is still not where it should be') };
+    return { kind: 'windowless', why: sentences.unfetched('the executable is still missing') };
   }
   return planned.kind === 'open' ? open(planned.program, options, limits) : planned;
 }

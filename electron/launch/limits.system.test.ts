@@ -42,7 +42,7 @@ it('a fetch that hangs is cut at the limit, with its children and what it had of
   const began = performance.now();
   // Time for all of them to start: the limit is for what hangs.
   expect(await fetchElectron({ installer: file, env: process.env, limitMs: 5_000, stop: NEVER })).toMatch(
-    /^Electron, which shows the window, did not arrive within 5 s \(npx install-electron /,
+    /^The Electron download timed out after 5 s \(npx install-electron /,
   );
   expect(performance.now() - began).toBeLessThan(30_000);
   const child = await pidIn(join(place, 'child'));
@@ -116,8 +116,8 @@ it('an app that takes long is told of, and waited for: it may still come', async
   );
   expect(await ended).toEqual({ kind: 'ended', code: 0 });
   expect(said.slice(0, 2)).toEqual([
-    'The window is not there after 0 s, but the app lives; Ctrl-C ends it.',
-    'PrintRaft is open in its window, which says what is in the way.',
+    'Still waiting for the window after 0 s. Press Ctrl-C to quit.',
+    'The PrintRaft window is open, but the workstation could not start. See the window for details.',
   ]);
 });
 
@@ -132,7 +132,7 @@ it('an app that does not stop is ended, and that is no success', async () => {
   app.signal('SIGTERM');
   app.signal('SIGTERM');
   expect(await app.ended).toEqual({ kind: 'ended', code: 1 });
-  expect(app.said).toEqual(['The app did not stop within 3 s and was ended.']);
+  expect(app.said).toEqual(['The app did not stop within 3 s and was killed.']);
   expect(await readdir(app.dist)).toContain('told');
   expect(isRunning(pid)).toBe(false);
 });

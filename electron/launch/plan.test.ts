@@ -34,13 +34,13 @@ describe('where there is a display', () => {
 
   it('goes without where the override leads nowhere: fetching one would not mend it', () => {
     expect(why('linux', { DISPLAY: ':0' }, misnamed)).toBe(
-      'ELECTRON_OVERRIDE_DIST_PATH names /no, where there is no electron, so PrintRaft runs without a window.',
+      'ELECTRON_OVERRIDE_DIST_PATH is set to /no, which does not contain electron. Starting PrintRaft without a window.',
     );
   });
 
   it('goes without where the package is not installed', () => {
     expect(why('darwin', {}, uninstalled)).toBe(
-      'Electron, which shows the window, is not installed (npm ci installs it), so PrintRaft runs without a window.',
+      'Electron is not installed (run npm ci to install it). Starting PrintRaft without a window.',
     );
   });
 });
@@ -54,7 +54,7 @@ describe('where there is none', () => {
   ])('on %s with %j it goes without, and fetches nothing', (platform, env) => {
     for (const electron of [there, fetchable, misnamed, uninstalled]) {
       expect(why(platform, env, electron)).toBe(
-        'There is no display here (neither DISPLAY nor WAYLAND_DISPLAY is set), so PrintRaft runs without a window.',
+        'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set). Starting PrintRaft without a window.',
       );
     }
   });

@@ -6,7 +6,7 @@ export type FoundElectron =
   | Readonly<{ kind: 'there'; program: string }>
   /** Its package is here and can fetch it by this script. */
   | Readonly<{ kind: 'fetchable'; installer: string }>
-  /** ELECTRON_OVERRIDE_DIST_PATH names a folder without it. */
+  /** ELECTRON_OVERRIDE_DIST_PATH is set to a folder without it. */
   | Readonly<{ kind: 'misnamed'; directory: string; program: string }>
   /** Its package is not installed. */
   | Readonly<{ kind: 'uninstalled' }>;

@@ -29,25 +29,27 @@ describe('an app that opens', () => {
     report.heard('ready');
     expect(report.isOpen()).toBe(true);
     expect(said).toEqual([
-      'PrintRaft is open in its window.',
-      'REST and the same console answer at http://127.0.0.1:5100.',
-      'Its records are in /data.',
-      'Closing the window keeps it running; Quit in its menu ends it, and so does Ctrl-C here.',
+      'The PrintRaft window is open.',
+      'The web console and REST API are at http://127.0.0.1:5100.',
+      'Data is stored in /data.',
+      'PrintRaft keeps running when you close the window. To stop it, choose Quit from its menu or press Ctrl-C here.',
     ]);
   });
 
   it('says that REST is off', () => {
     report.heard({ rest: null });
     report.heard('ready');
-    expect(said[1]).toMatch(/^REST and the console in a browser are off/);
+    expect(said[1]).toMatch(/^The web console and REST API are off/);
   });
 
   it('points at the window where the workstation does not run, and tells of REST once it does', () => {
     report.heard('ready');
     expect(said).not.toContainEqual(expect.stringContaining('REST'));
-    expect(said[0]).toBe('PrintRaft is open in its window, which says what is in the way.');
+    expect(said[0]).toBe(
+      'The PrintRaft window is open, but the workstation could not start. See the window for details.',
+    );
     report.heard({ rest: '127.0.0.1:1' });
-    expect(said.at(-1)).toBe('REST and the same console answer at http://127.0.0.1:1.');
+    expect(said.at(-1)).toBe('The web console and REST API are at http://127.0.0.1:1.');
   });
 });
 
@@ -67,17 +69,17 @@ describe("the app's own lines", () => {
     report.line(NOISE);
     report.line('printraft: a sentence.');
     expect(report.died({ code: null, signal: 'SIGSEGV' })).toBe(139);
-    expect(warned).toEqual(['printraft: a sentence.', NOISE, 'The app ended (SIGSEGV).']);
+    expect(warned).toEqual(['printraft: a sentence.', NOISE, 'The app exited (SIGSEGV).']);
   });
 
   it('stay held back where somebody else ended it', () => {
     report.line(NOISE);
     expect(report.died({ code: null, signal: 'SIGKILL' })).toBe(137);
-    expect(warned).toEqual(['The app ended (SIGKILL).']);
+    expect(warned).toEqual(['The app exited (SIGKILL).']);
   });
 
   it('are looked through for why it did not open, with the noise', () => {
     report.line('[1:1125/205340.4:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY');
-    expect(report.whyNot({ code: null, signal: 'SIGSEGV' })).toContain('display cannot be used');
+    expect(report.whyNot({ code: null, signal: 'SIGSEGV' })).toContain('Cannot connect to the display');
   });
 });

@@ -2,48 +2,48 @@
 import { constants } from 'node:os';
 
 /** The one sentence of a start without a window. */
-export const windowless = (why: string): string => `${why}, so PrintRaft runs without a window.`;
+export const windowless = (why: string): string => `${why}. Starting PrintRaft without a window.`;
 
-const SANDBOX = 'the system does not let it make its sandbox';
+const SANDBOX = 'Electron is not allowed to create its sandbox';
 
 export const sentences = {
-  noDisplay: 'There is no display here (neither DISPLAY nor WAYLAND_DISPLAY is set)',
-  uninstalled: 'Electron, which shows the window, is not installed (npm ci installs it)',
+  noDisplay: 'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
+  uninstalled: 'Electron is not installed (run npm ci to install it)',
   misnamed: (directory: string, program: string) =>
-    `ELECTRON_OVERRIDE_DIST_PATH names ${directory}, where there is no ${program}`,
+    `ELECTRON_OVERRIDE_DIST_PATH is set to ${directory}, which does not contain ${program}`,
 
   fetching: (limitMs: number) =>
-    `Fetching Electron, which shows the window: some 120 MB, this once, for at most ${seconds(limitMs)} …`,
+    `Downloading Electron (about 120 MB, first start only, timeout ${seconds(limitMs)})…`,
   late: (limitMs: number) =>
-    `Electron, which shows the window, did not arrive within ${seconds(limitMs)} (npx install-electron takes the time it needs)`,
-  unfetched: (why: string) => `Electron, which shows the window, could not be fetched (${why})`,
+    `The Electron download timed out after ${seconds(limitMs)} (npx install-electron retries without a timeout)`,
+  unfetched: (why: string) => `Could not download Electron (${why})`,
   nodeTooOld: (version: string) =>
-    `Node.js ${version} cannot run what fetches Electron, which shows the window (20.19, and 22.12 or newer can)`,
+    `Node.js ${version} cannot run the Electron installer (use 20.19, or 22.12 or later)`,
 
-  unreachableDisplay: 'The display cannot be used (nothing answers there, or this user may not)',
-  missingLibrary: (library: string) =>
-    `Electron, which shows the window, needs ${library}, which is not installed`,
-  noSandbox: `Electron cannot show the window, as ${SANDBOX}`,
+  unreachableDisplay: 'Cannot connect to the display (it is not running, or access was denied)',
+  missingLibrary: (library: string) => `Electron needs ${library}, which is not installed`,
+  noSandbox: SANDBOX,
   helperNeeded: (helper: string) =>
-    `Electron cannot show the window, as ${SANDBOX} (sudo chown root '${helper}' && sudo chmod 4755 '${helper}' permits it)`,
-  notRunnable: (program: string, code: string) => `${program} cannot be run (${code})`,
+    `${SANDBOX} (to fix this, run: sudo chown root '${helper}' && sudo chmod 4755 '${helper}')`,
+  notRunnable: (program: string, code: string) => `Cannot run ${program} (${code})`,
   crashed: (how: string) =>
-    `The app ended before its window was there (${how}: most likely the display or its graphics)`,
-  ended: (how: string) => `The app ended before its window was there (${how})`,
+    `The app exited before its window opened (${how}: most likely the display or graphics driver)`,
+  ended: (how: string) => `The app exited before its window opened (${how})`,
 
-  slow: (limitMs: number) =>
-    `The window is not there after ${seconds(limitMs)}, but the app lives; Ctrl-C ends it.`,
-  forced: (limitMs: number) => `The app did not stop within ${seconds(limitMs)} and was ended.`,
-  died: (how: string) => `The app ended (${how}).`,
+  slow: (limitMs: number) => `Still waiting for the window after ${seconds(limitMs)}. Press Ctrl-C to quit.`,
+  forced: (limitMs: number) => `The app did not stop within ${seconds(limitMs)} and was killed.`,
+  died: (how: string) => `The app exited (${how}).`,
 
-  open: 'PrintRaft is open in its window.',
-  openInTrouble: 'PrintRaft is open in its window, which says what is in the way.',
+  open: 'The PrintRaft window is open.',
+  openInTrouble:
+    'The PrintRaft window is open, but the workstation could not start. See the window for details.',
   rest: (address: string | null) =>
     address === null
-      ? 'REST and the console in a browser are off, as their port is taken; Details in the window say more.'
-      : `REST and the same console answer at http://${address}.`,
-  records: (directory: string) => `Its records are in ${directory}.`,
-  howToStop: 'Closing the window keeps it running; Quit in its menu ends it, and so does Ctrl-C here.',
+      ? 'The web console and REST API are off because their port is in use. See Details in the app.'
+      : `The web console and REST API are at http://${address}.`,
+  records: (directory: string) => `Data is stored in ${directory}.`,
+  howToStop:
+    'PrintRaft keeps running when you close the window. To stop it, choose Quit from its menu or press Ctrl-C here.',
 } as const;
 
 const seconds = (ms: number) => `${Math.round(ms / 1_000)} s`;

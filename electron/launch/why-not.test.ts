@@ -11,7 +11,7 @@ describe('an app that ends before its window is there', () => {
     [
       'a display that does not answer',
       { signal: 'SIGSEGV', lines: [`${at}ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY`] },
-      'The display cannot be used (nothing answers there, or this user may not)',
+      'Cannot connect to the display (it is not running, or access was denied)',
     ],
     [
       'a missing library',
@@ -21,7 +21,7 @@ describe('an app that ends before its window is there', () => {
           '/e/electron: error while loading shared libraries: libgtk-3.so.0: cannot open shared object file: No such file or directory',
         ],
       },
-      'Electron, which shows the window, needs libgtk-3.so.0, which is not installed',
+      'Electron needs libgtk-3.so.0, which is not installed',
     ],
     [
       'a sandbox that needs its helper',
@@ -31,7 +31,7 @@ describe('an app that ends before its window is there', () => {
           `${at}FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /e/chrome-sandbox is owned by root and has mode 4755.`,
         ],
       },
-      "Electron cannot show the window, as the system does not let it make its sandbox (sudo chown root '/e/chrome-sandbox' && sudo chmod 4755 '/e/chrome-sandbox' permits it)",
+      "Electron is not allowed to create its sandbox (to fix this, run: sudo chown root '/e/chrome-sandbox' && sudo chmod 4755 '/e/chrome-sandbox')",
     ],
     [
       'no sandbox at all',
@@ -39,20 +39,20 @@ describe('an app that ends before its window is there', () => {
         code: 133,
         lines: [`${at}FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! Update your kernel`],
       },
-      'Electron cannot show the window, as the system does not let it make its sandbox',
+      'Electron is not allowed to create its sandbox',
     ],
     [
       'a crash that a shell reports',
       { code: 139 },
-      'The app ended before its window was there (exit code 139: most likely the display or its graphics)',
+      'The app exited before its window opened (exit code 139: most likely the display or graphics driver)',
     ],
     [
       'a crash without words',
       { signal: 'SIGABRT' },
-      'The app ended before its window was there (SIGABRT: most likely the display or its graphics)',
+      'The app exited before its window opened (SIGABRT: most likely the display or graphics driver)',
     ],
-    ['an end of its own', { code: 1 }, 'The app ended before its window was there (exit code 1)'],
-    ['somebody who killed it', { signal: 'SIGKILL' }, 'The app ended before its window was there (SIGKILL)'],
+    ['an end of its own', { code: 1 }, 'The app exited before its window opened (exit code 1)'],
+    ['somebody who killed it', { signal: 'SIGKILL' }, 'The app exited before its window opened (SIGKILL)'],
   ])('tells of %s', (_, end, sentence) => {
     expect(whyNot(early(end))).toBe(sentence);
   });
