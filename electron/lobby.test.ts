@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Action, Joining, SeenShop } from '../shared/contract/membership.ts';
-import { type AttemptEvents, createLobby, type LobbyPorts, type Way } from './lobby.ts';
+import type { Way, AttemptEvents } from './newcomer.ts';
+import { createLobby, type LobbyPorts } from './lobby.ts';
 
 const NORTHSIDE: SeenShop = {
   clusterId: 'c-1',

@@ -14,27 +14,10 @@ import {
   type SeenShop,
 } from '../shared/contract/membership.ts';
 import { memberSaid } from '../shared/contract/membership-words.ts';
-import type { Address } from './links/types.ts';
 import { Unavailable, type Workstation } from './workstation-interface.ts';
+import type { Way, Attempt, AttemptEvents } from './newcomer.ts';
 
 const SENTENCE = 'no shop yet: join one or found one on this workstation';
-
-/** How somebody gets in. */
-export type Way =
-  | Readonly<{ kind: 'digits'; clusterId: string | null; addresses: readonly Address[] }>
-  | Readonly<{ kind: 'invitation'; text: string }>
-  | Readonly<{ kind: 'keyFile'; path: string }>;
-
-/** One attempt to get in; it tells how far it is until it has ended. */
-export type Attempt = Readonly<{
-  /** The digits are the same on both screens. */
-  confirm: () => void;
-  cancel: () => void;
-}>;
-
-export type AttemptEvents = Readonly<{
-  joining: (state: Joining) => void;
-}>;
 
 export type LobbyPorts = Readonly<{
   name: string;

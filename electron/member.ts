@@ -12,11 +12,10 @@ import { createKeyStore, startBoot } from './membership/identity/key-store.ts';
 import { Removals } from './membership/identity/removals.ts';
 import { claimRecords, type Owner, ownerOf } from './records-owner.ts';
 import { foundingOf } from './replica/founding-of.ts';
-import type { MemberEvents } from './residence.ts';
 import { layout } from './storage/files.ts';
 import { openStorage } from './storage/open.ts';
 import type { Storage } from './storage/types.ts';
-import { type RunningWorkstation, startWorkstation } from './workstation.ts';
+import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
 
 export type MemberOptions = Readonly<{
   directory: string;

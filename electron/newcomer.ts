@@ -14,7 +14,6 @@ import { causeSaid } from '../shared/contract/troubles.ts';
 import type { Sighting } from './discovery/types.ts';
 import { JoinDialError } from './links/joins.ts';
 import type { Address } from './links/types.ts';
-import type { Attempt, AttemptEvents, Way } from './lobby.ts';
 import type { Claim } from './membership/joining/candidate.ts';
 import { parseInvitation } from './membership/joining/invitation.ts';
 import { type Join, joinAt, type JoinOptions } from './membership/joining/join.ts';
@@ -36,6 +35,23 @@ const PASSING: readonly RefusalCode[] = [
   // Of that one member, and not of the shop.
   ...(['otherShop', 'updateMember', 'malformed', 'unknownInvitation'] as const),
 ];
+
+/** How somebody gets in. */
+export type Way =
+  | Readonly<{ kind: 'digits'; clusterId: string | null; addresses: readonly Address[] }>
+  | Readonly<{ kind: 'invitation'; text: string }>
+  | Readonly<{ kind: 'keyFile'; path: string }>;
+
+/** One attempt to get in; it tells how far it is until it has ended. */
+export type Attempt = Readonly<{
+  /** The digits are the same on both screens. */
+  confirm: () => void;
+  cancel: () => void;
+}>;
+
+export type AttemptEvents = Readonly<{
+  joining: (state: Joining) => void;
+}>;
 
 export type NewcomerPorts = Readonly<{
   prospect: Prospect;

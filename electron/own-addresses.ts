@@ -1,6 +1,6 @@
 /** Where this computer can be reached by others, from its network interfaces. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
-import type { Address } from './links/types.ts';
+import type { Address } from '../shared/contract/address.ts';
 import { likeliestFirst } from './network-cards.ts';
 
 /** As many as a roster keeps of a member. */

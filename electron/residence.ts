@@ -10,24 +10,14 @@ import { memberSaid } from '../shared/contract/membership-words.ts';
 import type { Discovery, Sighting } from './discovery/types.ts';
 import { type Belonging, BelongingError } from './found.ts';
 import type { Address } from './links/types.ts';
-import { type AttemptEvents, createLobby, type LobbyWorkstation, type Way } from './lobby.ts';
-import { startJoining } from './newcomer.ts';
+import { createLobby, type LobbyWorkstation } from './lobby.ts';
+import { startJoining, type Way, type AttemptEvents } from './newcomer.ts';
 import type { Roster } from './membership/roster/types.ts';
 import { createProspect, type Prospect } from './prospect.ts';
 import { createSwitchboard, type Switchboard } from './switchboard.ts';
-import type { RunningWorkstation } from './workstation.ts';
+import type { RunningWorkstation, Ended, MemberEvents } from './workstation.ts';
 import type { Workstation } from './workstation-interface.ts';
 import type { JoinOptions } from './membership/joining/join.ts';
-
-export type Ended = 'removed' | 'copy';
-
-/** What becomes of a member that cannot stay the one it was started as. */
-export type MemberEvents = Readonly<{
-  /** It is none of the shop's any more, or must not be one: it is to be stopped. */
-  ended: (why: Ended) => void;
-  /** Its records are wrong, the others have the right ones. @param roster who belongs, as far as it knows */
-  diverged: (roster: Roster) => void;
-}>;
 
 export type ResidencePorts = Readonly<{
   /** What this workstation is called unless another name is chosen. */

@@ -22,7 +22,6 @@ import { untilApplied } from './replay.ts';
 import { configurationOf, restoreOrFound } from './restore.ts';
 import { Replica } from './replica/replica.ts';
 import { parseWire } from './replica/wire.ts';
-import type { MemberEvents } from './residence.ts';
 import type { Storage } from './storage/types.ts';
 import { Stewardship } from './stewardship.ts';
 import {
@@ -32,6 +31,16 @@ import {
   type Watcher,
   type Workstation,
 } from './workstation-interface.ts';
+
+export type Ended = 'removed' | 'copy';
+
+/** What becomes of a member that cannot stay the one it was started as. */
+export type MemberEvents = Readonly<{
+  /** It is none of the shop's any more, or must not be one: it is to be stopped. */
+  ended: (why: Ended) => void;
+  /** Its records are wrong, the others have the right ones. @param roster who belongs, as far as it knows */
+  diverged: (roster: Roster) => void;
+}>;
 
 export type WorkstationOptions = Readonly<{
   node: string;

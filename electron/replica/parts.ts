@@ -1,12 +1,11 @@
 /** What a replica consists of, and who of it speaks with whom. */
 import type { Links } from '../links/types.ts';
 import { createCore } from '../raft/core.ts';
-import type { NodeId, Term } from '../raft/types.ts';
+import type { Effect, Message, NodeId, Term } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
 import { Comparison } from './comparison.ts';
 import { DiskQueue } from './disk-queue.ts';
 import { Driver } from './driver.ts';
-import { carryOut } from './effects.ts';
 import type { Proposal } from './envelope.ts';
 import { DivergedError } from './errors.ts';
 import { KnownCommit } from './known-commit.ts';
@@ -16,10 +15,11 @@ import { coreOptions, defaultTiming, type ReplicaOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { OwnLag } from './own-lag.ts';
 import { Proposals } from './proposals.ts';
+import { readChunk, storeChunk } from './snapshot-chunks.ts';
 import { systemClock } from './stamps.ts';
 import { StatusExchange } from './status-exchange.ts';
 import { occasionOf, Ticks } from './ticks.ts';
-import type { WireMessage } from './wire.ts';
+import type { Of, WireMessage } from './wire.ts';
 import { Witness } from './witness.ts';
 
 export type Parts = Readonly<{
@@ -184,4 +184,62 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     failed,
   };
   return parts;
+}
+
+/** Routes an effect of the Raft core to the part that handles it. */
+function carryOut(parts: Parts, effect: Effect): void {
+  const { links, storage, driver, state, outbox, proposals } = parts;
+  switch (effect.type) {
+    case 'persist':
+      parts.knownCommit.written(effect.hardState.commit);
+      return parts.disk.push(effect);
+    case 'send':
+      return links.send(effect.to, onWire(effect.message));
+    case 'apply':
+      state.apply(effect.entries);
+      return proposals.committed(effect.entries.at(-1)?.index ?? 0);
+    case 'restore':
+      parts.disk.replaced();
+      return state.restore(effect.snapshot);
+    case 'proposed':
+      return proposals.proposed(effect.ref, effect.lastIndex);
+    case 'notProposed':
+      return proposals.notProposed(effect.ref);
+    case 'readable':
+      return outbox.reads.readable(effect.ref, effect.index, state.machine.index);
+    case 'notReadable':
+      return outbox.reads.notReadable(effect.ref, parts.now());
+    case 'leadership':
+      proposals.leaderChanged();
+      if (effect.leader !== null) parts.comparison.fork(false);
+      return parts.leadership(effect.leader, effect.term);
+    case 'sendSnapshotChunk':
+      return later(parts, readChunk(storage, effect), (message) => {
+        if (message === 'damaged') state.renewSnapshot();
+        else if (message !== null) links.send(effect.to, { type: 'raft', message }, 'bulk');
+      });
+    case 'storeSnapshotChunk':
+      return later(parts, storeChunk(storage, effect), (input) => {
+        if (input.type === 'snapshotRejected') parts.dropped('snapshot rejected');
+        driver.input(input);
+      });
+    case 'healed':
+      return later(parts, storage.healed(), parts.status);
+    case 'contradicted':
+      return parts.comparison.fork(true);
+    case 'dropped':
+      return parts.dropped(effect.reason);
+  }
+}
+
+/** What went to one peer goes to the next as the same object, so that links encode it once. */
+let wired: Of<'raft'> | null = null;
+
+function onWire(message: Message): Of<'raft'> {
+  if (wired?.message !== message) wired = { type: 'raft', message };
+  return wired;
+}
+
+function later<T>({ failed }: Parts, work: Promise<T>, done: (result: T) => void): void {
+  work.then(done).catch(failed);
 }

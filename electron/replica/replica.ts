@@ -3,7 +3,7 @@
  * command) into inputs, and carries out the effects. `parts.ts` puts the parts together, each with one concern:
  *
  * - `driver.ts` steps the core, one input at a time, and hands out its effects in order, which
- *   `effects.ts` takes to the parts below; `ticks.ts` says when its time passes;
+ *   `parts.ts` takes to the parts below; `ticks.ts` says when its time passes;
  * - `disk-queue.ts` makes them durable, many in one fsync, and `known-commit.ts` the commit index in a pause; `snapshot-chunks.ts` moves snapshots' bytes;
  * - `local-state.ts` applies what is committed to the state machine (`machine.ts`) and takes snapshots;
  * - `outbox.ts` brings this node's writes and reads to whoever leads and answers them;

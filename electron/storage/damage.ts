@@ -6,7 +6,8 @@ import { copyFile, readFile, rename } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { Coded } from '../../shared/contract/coded.ts';
-import { trouble, troubleSaid, type TroubleSaid } from '../../shared/contract/troubles.ts';
+import { trouble, troubleSaid, type TroubleSaid, type Trouble } from '../../shared/contract/troubles.ts';
+import type { Entry, HardState, Index } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
 import { padded, toLine } from './document.ts';
 import { NewerFormatError } from './errors.ts';
@@ -19,9 +20,25 @@ import {
   removeFile,
   writeAtomically,
 } from './files.ts';
-import type { Found } from './inspect.ts';
-import { segmentPath } from './log-scan.ts';
+import { segmentPath, type LogScan } from './log-scan.ts';
+import type { SnapshotScan } from './snapshots.ts';
 import { tidyLog } from './tidy-log.ts';
+
+/** The contents of a data directory and any damage to it, as reported by `inspect`. */
+export type Found = Readonly<{
+  scan: LogScan;
+  snapshots: SnapshotScan;
+  hardState: HardState;
+  entries: readonly Entry[];
+  /** Of the last entry, or of the snapshot where no entry follows it; 0 in an empty directory. */
+  lastIndex: Index;
+  /** The log on disk does not lead to the snapshot: what follows that starts it afresh. */
+  superseded: boolean;
+  /** Damage that was found now. */
+  findings: readonly Trouble[];
+  /** Findings of an earlier damage that has not healed; null if there is none. */
+  marked: readonly TroubleSaid[] | null;
+}>;
 
 const MARK_FORMAT = 1;
 /** A disk that goes on failing must not make the mark grow for ever. */

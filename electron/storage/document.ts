@@ -8,7 +8,6 @@ import { z } from 'zod';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
 import { sealedLine, unseal } from './checksum.ts';
 import { EntriesText } from './entries-text.ts';
-import type { Held } from './replay.ts';
 import type { Append } from './types.ts';
 
 const LOG_FORMAT = 1;
@@ -53,6 +52,9 @@ const fields = z.object({
 
 /** What NeDB's datafile holds, but for the checksum. */
 type Document = Readonly<z.infer<typeof fields>>;
+
+/** An entry, or that there is one which nobody asks for: a snapshot covers it and what follows it. */
+export type Held = Entry | 'covered';
 
 /** What a line says. */
 export type Write = Readonly<{

@@ -1,29 +1,11 @@
 /** Looks at a whole data directory and says what is in it. Changes nothing, whatever it finds. */
-import { type Trouble, trouble, type TroubleSaid } from '../../shared/contract/troubles.ts';
-import type { Entry, HardState, Index } from '../raft/types.ts';
-import { readMark } from './damage.ts';
+import { trouble } from '../../shared/contract/troubles.ts';
+import { readMark, type Found } from './damage.ts';
 import { VoteLostError } from './errors.ts';
 import { layout } from './files.ts';
-import type { LogScan } from './log-scan.ts';
 import { scanLog } from './log-scan.ts';
 import { afterSnapshot } from './replay.ts';
-import type { SnapshotScan } from './snapshots.ts';
 import { scanSnapshots } from './snapshots.ts';
-
-export type Found = Readonly<{
-  scan: LogScan;
-  snapshots: SnapshotScan;
-  hardState: HardState;
-  entries: readonly Entry[];
-  /** Of the last entry, or of the snapshot where no entry follows it; 0 in an empty directory. */
-  lastIndex: Index;
-  /** The log on disk does not lead to the snapshot: what follows that starts it afresh. */
-  superseded: boolean;
-  /** Damage that was found now. */
-  findings: readonly Trouble[];
-  /** Findings of an earlier damage that has not healed; null if there is none. */
-  marked: readonly TroubleSaid[] | null;
-}>;
 
 /** @throws NewerFormatError, VoteLostError */
 export async function inspect(directory: string): Promise<Found> {

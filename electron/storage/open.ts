@@ -1,9 +1,8 @@
 /** Opens a node's data directory. See docs/architecture.md, "Opening it". */
 import { trouble } from '../../shared/contract/troubles.ts';
-import { repair } from './damage.ts';
+import { repair, type Found } from './damage.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
 import { layout, makeDirectory } from './files.ts';
-import type { Found } from './inspect.ts';
 import { inspect } from './inspect.ts';
 import { Log } from './log.ts';
 import type { FreeBytes } from './reserve.ts';

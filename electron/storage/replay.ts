@@ -1,9 +1,6 @@
 /** What the log says after a sequence of documents, and what is left of it behind a snapshot. */
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
-import type { Write } from './document.ts';
-
-/** An entry, or that there is one which nobody asks for: a snapshot covers it and what follows it. */
-export type Held = Entry | 'covered';
+import type { Write, Held } from './document.ts';
 
 /** The entries after `base`; a log whose oldest segments were dropped starts at a base above 0. */
 export type Replayed = { base: Index | null; readonly entries: Held[] };

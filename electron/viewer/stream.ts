@@ -1,11 +1,19 @@
 /** The state and everything that changes after it, as a stream of pushes to one viewer. */
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
-import type { Push } from '../../shared/contract/protocol.ts';
+import type { Push, Reply } from '../../shared/contract/protocol.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import type { Change, Shop } from '../../shared/domain/model.ts';
 import type { Log } from './log.ts';
 import { ownTurn } from './turns.ts';
-import type { ViewerPort } from './viewer.ts';
+
+/** The outgoing side of a client connection, with back-pressure. */
+export type StreamPort = Readonly<{
+  send: (message: Push | Reply) => void;
+  /** Bytes handed to `send` that the viewer has not taken yet. */
+  unsent: () => number;
+  /** Resolves once the viewer has taken enough to be sent more, or will never take anything again. */
+  drained: () => Promise<void>;
+}>;
 
 /**
  * A state push ends with the record that makes it so long, in characters: some 400 rows, and a millisecond to write out. At
@@ -30,7 +38,7 @@ export type Subscription = Readonly<{
  * A stream begins only when the one before it has let go of its state, and all that are asked for meanwhile are one: however often a
  * viewer subscribes, it holds one copy of the state, and waits for one turn.
  */
-export function createSubscription(workstation: Workstation, port: ViewerPort, log: Log): Subscription {
+export function createSubscription(workstation: Workstation, port: StreamPort, log: Log): Subscription {
   let stream: Stream | null = null;
   let next: 'none' | 'wanted' | 'unwanted' = 'none';
   const begin = async () => {
@@ -59,7 +67,7 @@ type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
  * The state at one index in slices, then changes and health, until it is stopped, the viewer falls behind, or the state is
  * replaced (both end with `reset`).
  */
-function streamShop(workstation: Workstation, port: ViewerPort, log: Log): Stream {
+function streamShop(workstation: Workstation, port: StreamPort, log: Log): Stream {
   let live = true;
   let following = false;
   let kept: ChangeBatch[] = [];

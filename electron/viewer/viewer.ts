@@ -8,7 +8,7 @@ import { CommandSchema } from '../../shared/domain/commands.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
-import type { Failure, Push, Reply, RequestName, Results } from '../../shared/contract/protocol.ts';
+import type { Failure, Reply, RequestName, Results } from '../../shared/contract/protocol.ts';
 import { MAX_CHANGE_BYTES } from '../../shared/contract/limits.ts';
 import { batchBytes } from '../../shared/transfer/file.ts';
 import { abridged } from './abridged.ts';
@@ -19,20 +19,16 @@ import type { Log } from './log.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
-import { createSubscription, WAIT_AT_BYTES } from './stream.ts';
+import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './stream.ts';
 
 /** The way back to the viewer. */
-export type ViewerPort = Readonly<{
-  send: (message: Push | Reply) => void;
-  /** Bytes handed to `send` that the viewer has not taken yet. */
-  unsent: () => number;
-  /** Resolves once the viewer has taken enough to be sent more, or will never take anything again. */
-  drained: () => Promise<void>;
-  /** Where the viewer's own window can ask its user for a place (the app); a browser downloads over HTTP. */
-  save?: Saver;
-  /** Where the viewer is the app's own window: what it asks of the app. Never rejects. */
-  desktop?: (asked: DesktopParams) => Promise<DesktopTold>;
-}>;
+export type ViewerPort = StreamPort &
+  Readonly<{
+    /** Where the viewer's own window can ask its user for a place (the app); a browser downloads over HTTP. */
+    save?: Saver;
+    /** Where the viewer is the app's own window: what it asks of the app. Never rejects. */
+    desktop?: (asked: DesktopParams) => Promise<DesktopTold>;
+  }>;
 
 export type Viewer = Readonly<{
   /** Takes one message as it came, of any shape. Never throws. */

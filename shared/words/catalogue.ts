@@ -4,10 +4,7 @@
  */
 import { de } from './de/index.ts';
 import { en } from './en/index.ts';
-import type { Language } from './language.ts';
-
-/** The texts of an area in another language: the same keys, other words. */
-export type Translation<T> = { readonly [K in keyof T]: T[K] extends string ? string : Translation<T[K]> };
+import type { Language, Translation } from './language.ts';
 
 export const CATALOGUE: Readonly<Record<Language, Translation<typeof en>>> = { en, de };
 

@@ -30,3 +30,6 @@ function isLocale(tag: string): boolean {
     return false;
   }
 }
+
+/** The texts of an area in another language: the same keys, other words. */
+export type Translation<T> = { readonly [K in keyof T]: T[K] extends string ? string : Translation<T[K]> };

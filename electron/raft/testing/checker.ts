@@ -2,8 +2,7 @@
 import type { Configuration, Entry, Index, Message, NodeId, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
 import type { Machine } from './machine.ts';
-import type { SimNode } from './node.ts';
-import { checkPromise } from './promises.ts';
+import { checkPromise, type ObservedNode } from './promises.ts';
 import { must } from './violation.ts';
 
 export class Checker {
@@ -16,16 +15,16 @@ export class Checker {
   readonly #entries = new Map<string, Readonly<{ text: string; before: Term | null }>>();
   /** Every configuration that was ever committed, the founding one first. */
   readonly configurations: { index: Index; configuration: Configuration }[] = [];
-  #nodes: readonly SimNode[] = [];
+  #nodes: readonly ObservedNode[] = [];
 
   /** @param nodes others may join them */
-  watch(nodes: readonly SimNode[], founding: Configuration): void {
+  watch(nodes: readonly ObservedNode[], founding: Configuration): void {
     this.#nodes = nodes;
     this.configurations.push({ index: 0, configuration: founding });
   }
 
   /** Log matching: an index and a term name one entry, and one entry before it (Raft §5.3). */
-  appended({ id, mirror }: SimNode, { entries }: DiskWrite): void {
+  appended({ id, mirror }: ObservedNode, { entries }: DiskWrite): void {
     for (const { index, term, payload } of entries) {
       const key = `${index}:${term}`;
       const text = JSON.stringify(payload);
@@ -40,7 +39,7 @@ export class Checker {
     }
   }
 
-  sent(node: SimNode, message: Message, to: NodeId): void {
+  sent(node: ObservedNode, message: Message, to: NodeId): void {
     checkPromise(node, message, to);
     if (message.type === 'vote') this.#voted(node, message.term, node.id);
     if (message.type === 'voteReply' && message.granted) this.#voted(node, message.term, to);
@@ -55,7 +54,7 @@ export class Checker {
   }
 
   /** One vote in a term, whatever happens between (Raft §5.2). */
-  #voted({ id }: SimNode, term: Term, candidate: NodeId): void {
+  #voted({ id }: ObservedNode, term: Term, candidate: NodeId): void {
     const key = `${id}:${term}`;
     const first = this.#votes.get(key) ?? candidate;
     must(first === candidate, () => `${id} voted for ${first} and for ${candidate} in term ${term}`);
@@ -63,7 +62,7 @@ export class Checker {
   }
 
   /** State machine safety (Raft §5.4.3); and a commit means a majority of disks, not of memories. */
-  applied(node: SimNode, entry: Entry): void {
+  applied(node: ObservedNode, entry: Entry): void {
     const { index, term } = entry;
     const known = this.committed[index - 1];
     if (known !== undefined)
@@ -88,7 +87,7 @@ export class Checker {
    * Nobody who lacks it can still be elected, whoever crashes now: looking ahead, what leader completeness says
    * of the past (Raft §5.4.2, fig. 8).
    */
-  #cannotBeLost(node: SimNode, { index, term }: Entry): void {
+  #cannotBeLost(node: ObservedNode, { index, term }: Entry): void {
     const { voters, outgoing } = node.before.configuration;
     const lacking = this.#nodes.filter(({ disk }) => !disk.damaged && !disk.holds(index, term));
     for (const candidate of lacking) {
@@ -128,7 +127,7 @@ export class Checker {
     return known.configuration;
   }
 
-  restored({ id }: SimNode, { index, commands, configuration }: Machine): void {
+  restored({ id }: ObservedNode, { index, commands, configuration }: Machine): void {
     must(index <= this.committed.length, () => `${id} restored ${index}, which was never committed`);
     const inForce = JSON.stringify(this.configurationAt(index));
     must(JSON.stringify(configuration) === inForce, () => `${id} restored another configuration at ${index}`);
@@ -138,7 +137,7 @@ export class Checker {
     }
   }
 
-  stepped(node: SimNode): void {
+  stepped(node: ObservedNode): void {
     const { id, before, view, mirror, machine, disk } = node;
     must(view.term >= before.term, () => `${id}'s term went back`);
     must(view.commit >= before.commit, () => `${id}'s commit index went back`);
@@ -167,7 +166,7 @@ export class Checker {
   }
 
   /** Leader completeness: what was committed is in the log of every later leader (Raft §5.4.3). */
-  #complete({ id, view, mirror }: SimNode, index: Index): void {
+  #complete({ id, view, mirror }: ObservedNode, index: Index): void {
     const term = this.committed[index - 1]?.term ?? null;
     const complete = index <= mirror.base || mirror.termAt(index) === term;
     must(
@@ -178,7 +177,7 @@ export class Checker {
 }
 
 /** Whether a log that ends there is more up to date (Raft §5.4.1). */
-function isLater(a: SimNode['disk']['last'], b: SimNode['disk']['last']): boolean {
+function isLater(a: ObservedNode['disk']['last'], b: ObservedNode['disk']['last']): boolean {
   return a.term > b.term || (a.term === b.term && a.index > b.index);
 }
 
@@ -186,6 +185,6 @@ function same(a: Entry, b: Entry): boolean {
   return a.term === b.term && JSON.stringify(a.payload) === JSON.stringify(b.payload);
 }
 
-function differs({ id }: SimNode, known: Entry, entry: Entry): string {
+function differs({ id }: ObservedNode, known: Entry, entry: Entry): string {
   return `${id} applied ${JSON.stringify(entry)} where ${JSON.stringify(known)} is committed`;
 }

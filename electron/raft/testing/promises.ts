@@ -1,10 +1,24 @@
 /** A promise leaves only once a crash can no longer make it false (Raft fig. 2). */
-import type { Message, NodeId } from '../types.ts';
-import type { SimNode } from './node.ts';
+import type { Message, NodeId, CoreView } from '../types.ts';
+import type { SimDisk } from './disk.ts';
+import type { Machine } from './machine.ts';
+import type { LogMirror } from './mirror.ts';
 import { must } from './violation.ts';
 
+/** The state of a simulated node that the safety checks read. */
+export type ObservedNode = Readonly<{
+  id: NodeId;
+  disk: SimDisk;
+  machine: Machine;
+  mirror: LogMirror;
+  leads: boolean;
+  view: CoreView;
+  /** The view at the start of the current step. */
+  before: CoreView;
+}>;
+
 /** Compares what a message promises with what its sender's disk holds at this moment. */
-export function checkPromise({ id, disk, mirror }: SimNode, message: Message, to: NodeId): void {
+export function checkPromise({ id, disk, mirror }: ObservedNode, message: Message, to: NodeId): void {
   const { term } = message;
   const durable = (holds: boolean) =>
     must(holds, () => `${id} sent ${describe(message)} before it was durable`);

@@ -10,7 +10,9 @@ import { said } from '../../contract/file-flaws.ts';
 import { productName } from '../../contract/words.ts';
 import { edited } from './edited.ts';
 import type { Ask, Fields, Flaw, RowPlan } from './sheet.ts';
-import type { SpoolRow } from './spools.ts';
+
+/** A spool with the name of its product. */
+export type SpoolRow = Spool & Pick<Filament, 'maker' | 'material' | 'colour'>;
 
 type Given = Partial<SpoolRow>;
 

@@ -1,12 +1,9 @@
 /** Spools as a sheet: columns and rows. What it takes to bring one in: `spool-plan.ts`. */
 import { filamentFields } from '../../domain/filaments/schema.ts';
-import type { Filament, Shop, Spool } from '../../domain/model.ts';
+import type { Shop, Spool } from '../../domain/model.ts';
 import { spoolFields } from '../../domain/spools/schema.ts';
 import { columnsFor, inIdOrder, type Sheet, withColumnsAfter } from './sheet.ts';
-import { planSpool } from './spool-plan.ts';
-
-/** A spool with the name of its product. */
-export type SpoolRow = Spool & Pick<Filament, 'maker' | 'material' | 'colour'>;
+import { planSpool, type SpoolRow } from './spool-plan.ts';
 
 const columns = withColumnsAfter(columnsFor(spoolFields), {
   filament: {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { actions as english } from '../en/actions.ts';
 
 export const actions: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { activity as english } from '../en/activity.ts';
 
 export const activity: Translation<typeof english> = {

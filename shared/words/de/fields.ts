@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { fields as english } from '../en/fields.ts';
 
 export const fields: Translation<typeof english> = {

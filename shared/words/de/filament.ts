@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { filament as english } from '../en/filament.ts';
 
 export const filament: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { health as english } from '../en/health.ts';
 
 export const health: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { imports as english } from '../en/imports.ts';
 
 export const imports: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { jobs as english } from '../en/jobs.ts';
 
 export const jobs: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { kinds as english } from '../en/kinds.ts';
 
 export const kinds: Translation<typeof english> = {

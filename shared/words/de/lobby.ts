@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { lobby as english } from '../en/lobby.ts';
 
 export const lobby: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { misfits as english } from '../en/misfits.ts';
 
 export const misfits: Translation<typeof english> = {

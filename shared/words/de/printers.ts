@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { printers as english } from '../en/printers.ts';
 
 export const printers: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { refusals as english } from '../en/refusals.ts';
 
 export const refusals: Translation<typeof english> = {

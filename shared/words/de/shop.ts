@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { shop as english } from '../en/shop.ts';
 
 export const shop: Translation<typeof english> = {

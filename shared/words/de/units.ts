@@ -1,4 +1,4 @@
-import type { Translation } from '../catalogue.ts';
+import type { Translation } from '../language.ts';
 import type { units as english } from '../en/units.ts';
 
 export const units: Translation<typeof english> = {
