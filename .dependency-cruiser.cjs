@@ -134,6 +134,7 @@ module.exports = {
       api,
       beside,
       diskWait,
+      rations,
       fileTrouble,
     ]),
     room('cli', '^electron/cli/', [domain, contract, words, flags, address, beside, fileTrouble]),

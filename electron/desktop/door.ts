@@ -1,9 +1,12 @@
 /** The one way in from a page: every message passes this, whatever its channel. */
 import type { IpcMainEvent, WebContents } from 'electron';
 import type { z } from 'zod';
-import { createBudget } from './budget.ts';
+import { type Ration, TokenBuckets } from '../rations/token-buckets.ts';
 import { isConsole } from './origin.ts';
 import type { Breach } from './policy.ts';
+
+/** IPC messages per page. Far above anything the UI sends. */
+const MESSAGE_RATE: Ration = { burst: 1_000, perSecond: 200 };
 
 export type Door = Readonly<{
   /** Hands on what comes in on a channel, its arguments checked by the schema. */
@@ -24,10 +27,10 @@ export type Doorman = Readonly<{
  * the channel's shape is a breach too: our own page never sends such.
  */
 export function openDoor(contents: WebContents, { breach, flood }: Doorman): Door {
-  let budget = createBudget(() => performance.now());
+  let budget = new TokenBuckets(MESSAGE_RATE);
   let flooded = false;
   const renew = () => {
-    budget = createBudget(() => performance.now());
+    budget = new TokenBuckets(MESSAGE_RATE);
     flooded = false;
   };
   contents.on('render-process-gone', renew);
@@ -35,7 +38,7 @@ export function openDoor(contents: WebContents, { breach, flood }: Doorman): Doo
   const spend = (): boolean => {
     // What was on its way when the page's process was ended still arrives.
     if (flooded) return false;
-    if (budget.spend()) return true;
+    if (budget.admits('page', performance.now())) return true;
     flooded = true;
     flood();
     return false;
