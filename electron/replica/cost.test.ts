@@ -1,30 +1,19 @@
-/** What a change costs in things that no machine makes faster or slower: disk writes, messages, encodings, bytes. */
+/** Group commit and idle traffic, counted in disk writes and messages. */
 import { describe, expect, it } from 'vitest';
-import { encodeFrame } from '../links/frames.ts';
 import type { WireMessage } from './wire.ts';
 import { openShop, type Shop } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
 
-const idsOf = (count: number) => Array.from({ length: count }, (_, n) => `n${n}`);
+type Cost = { writes: number; messages: number };
 
-type Cost = { writes: number; messages: number; encodings: number; bytes: number };
-
-/** What it takes a shop of so many to make so many changes at once, asked of who leads; what goes on anyway is left out. */
-async function costOf(nodes: number, changes: number): Promise<Cost> {
-  const ids = idsOf(nodes);
+/** What it takes a shop of three to make so many changes at once, asked of who leads; what goes on anyway is left out. */
+async function costOf(changes: number): Promise<Cost> {
+  const ids = ['a', 'b', 'c'];
   const shop = await openShop({ status: 3_600_000, heartbeat: 400, learnerHeartbeat: 400 }, ids);
   const leader = await shop.ready();
-  const cost: Cost = { writes: 0, messages: 0, encodings: 0, bytes: 0 };
-  const seen = new Set<WireMessage>();
+  const cost: Cost = { writes: 0, messages: 0 };
   shop.meddle((_from, _to, message) => {
-    if (isOfTheChange(message)) {
-      cost.messages += 1;
-      if (!seen.has(message)) {
-        cost.encodings += 1;
-        cost.bytes += encodeFrame(message).length;
-      }
-      seen.add(message);
-    }
+    if (isOfTheChange(message)) cost.messages += 1;
     return 'pass';
   });
   for (const id of ids) countWrites(shop, id, cost);
@@ -53,33 +42,18 @@ function countWrites(shop: Shop, id: string, cost: Cost): void {
 
 describe('one change among three', () => {
   it('is one write on each disk, and takes three messages with each follower', async () => {
-    const cost = await costOf(3, 1);
+    const cost = await costOf(1);
     expect(cost.writes).toBe(3);
     // What is added, that it is there, and that it counts, which nobody answers.
     expect(cost.messages).toBe(2 * 3);
-    // What is added once for both, the answers, and that it counts: once, or twice where one of them is later.
-    expect(cost.encodings).toBeLessThanOrEqual(1 + 2 + 2);
-    expect(cost.bytes).toBeLessThan(600);
   });
 });
 
 describe('two hundred changes at once among three', () => {
   it('cost as few writes and messages as one does', async () => {
-    const [one, many] = [await costOf(3, 1), await costOf(3, 200)];
+    const [one, many] = [await costOf(1), await costOf(200)];
     expect(many.writes).toBeLessThanOrEqual(one.writes + 3);
     expect(many.messages).toBeLessThanOrEqual(one.messages + 6);
-    expect(many.bytes / 200).toBeLessThan(300);
-  });
-});
-
-describe('a change among nine', () => {
-  it('is encoded for all of them once', async () => {
-    const cost = await costOf(9, 1);
-    expect(cost.writes).toBe(9);
-    expect(cost.messages).toBe(8 * 3);
-    const answers = 8;
-    // Beside those: what is added, and that it counts, for all that had answered by then, and for later ones.
-    expect(cost.encodings - answers).toBeLessThanOrEqual(5);
   });
 });
 

@@ -10,7 +10,7 @@ import type { Storage } from '../storage/types.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Checkpoint } from './agreement.ts';
 import { ApplyQueue } from './apply-queue.ts';
-import { isLarge, Machine } from './machine.ts';
+import { Machine } from './machine.ts';
 import type { ReplicaOptions, Timing } from './options.ts';
 import type { Outcome } from './sessions.ts';
 import { type PutOff, type SnapshotEvents, Snapshotter } from './snapshotter.ts';
@@ -32,9 +32,6 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
 
 type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
 
-/** For nearly all entries: generators that have nothing to do would cost each of them half a kilobyte. */
-const NO_STEPS = [].values();
-
 export class LocalState {
   readonly #on: LocalStateEvents;
   readonly #every: StateTiming;
@@ -50,7 +47,7 @@ export class LocalState {
     this.#every = every;
     this.#snapshots = new Snapshotter(storage, every, newest?.index ?? 0, on, on.putOff);
     this.#queue = new ApplyQueue({
-      prepare: (entry) => (isLarge(entry) || this.#isCheckpoint(entry) ? this.#prepare(entry) : NO_STEPS),
+      prepare: (entry) => this.#prepare(entry),
       applyEntry: (entry) => this.#apply(entry),
       restore: (snapshot, goOn) => this.#restore(snapshot, goOn),
       afterSlice: () => this.#afterSlice(),

@@ -56,8 +56,7 @@ export type Frozen = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>
 /** Characters of an entry that may be a batch of several commands, each of which may make a hundred spools. */
 const LARGE = 1_000;
 /** Whether there may be anything to `prepare` for it. */
-export const isLarge = ({ payload }: Entry): boolean =>
-  payload.kind === 'command' && payload.data.length >= LARGE;
+const isLarge = ({ payload }: Entry): boolean => payload.kind === 'command' && payload.data.length >= LARGE;
 /** What a command does, and its hash, where it has a key. */
 type WorkedOut = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was read, and perhaps worked out, before it is applied. */
