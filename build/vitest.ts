@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const MUTANTS = 'build/mutants/*.test.ts';
 const NOT_UNIT = ['**/*.{system,browser,desktop,journey}.test.ts', MUTANTS];
 /** Unit tests that mock modules or use module-level stores. The others share a process, which saves imports. */
-const ISOLATED = ['renderer/store/**/*.test.ts', 'electron/replica/snapshots.test.ts'];
+const ISOLATED = ['renderer/store/**/*.test.ts', 'electron/replica/{snapshots,next-version}.test.ts'];
 
 const needsBuild = { globalSetup: ['build/test-build.ts'] };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };

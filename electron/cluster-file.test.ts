@@ -18,7 +18,7 @@ const member = (id: string) => ({
   http: { host: '127.0.0.1', port: 5100 },
 });
 const members = [member('a'), member('b')];
-const good = { format: 2, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
+const good = { format: 3, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
 
 async function read(content: unknown) {
   const path = join(directory, 'cluster.json');
@@ -32,8 +32,8 @@ it('is read as it is', async () => {
 
 it.each([
   ['not JSON', '{', /is not valid JSON\.$/],
-  ['of a newer format', { ...good, format: 3 }, /has format 3, which is newer than .* can read \(2\)\.$/],
-  ['of an earlier format', { ...good, format: 1 }, /is of an earlier version .* lay the shop out anew/],
+  ['of a newer format', { ...good, format: 4 }, /has format 4, which is newer than .* can read \(3\)\.$/],
+  ['of an earlier format', { ...good, format: 2 }, /is from an earlier version .* create a new shop/],
   ['without members', { ...good, members: [] }, /does not describe a shop at members: .*\.$/],
   ['with one id twice', { ...good, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
   [

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { messageOf } from '../shared/contract/message-of.ts';
 import { Founding } from './replica/envelope.ts';
 
-/** 2: with the shop's authority and its members' keys. */
-const FORMAT = 2;
+/** 1 and 2 were pre-release formats. */
+const FORMAT = 3;
 
 const Id = z
   .string()
@@ -76,7 +76,7 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   }
   if (preface.success && preface.data.format < FORMAT) {
     throw new ClusterFileError(
-      `The cluster file ${path} is of an earlier version of PrintRaft, whose workstations had no keys yet: lay the shop out anew (the demo does with --fresh).`,
+      `The cluster file ${path} is from an earlier version of PrintRaft that is no longer supported: create a new shop (for the demo, use --fresh).`,
     );
   }
   const parsed = ClusterFile.safeParse(value);

@@ -56,6 +56,8 @@ async function prepare(
   options: DemoOptions,
   numbers: readonly number[],
 ): Promise<ClusterFile> {
+  // Refuses an unsupported format before any directory is locked.
+  if (shop.exists && !options.fresh) await shop.read();
   for (const number of options.fresh ? NUMBERS : numbers) await shop.assertStopped(number);
   if (options.fresh) await shop.wipe();
   if (!shop.exists) {

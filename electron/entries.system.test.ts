@@ -212,9 +212,9 @@ describe('a data directory', () => {
   });
 
   it.each([
-    { name: 'not JSON', text: '{"format":2,', says: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'of another shape', text: '{"format":2,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
-    { name: 'of a newer program', text: '{"format":3}', says: /newer PrintRaft: update this one\.$/ },
+    { name: 'not JSON', text: '{"format":3,', says: /shop\.json is damaged: it is not JSON\.$/ },
+    { name: 'of another shape', text: '{"format":3,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'of a newer program', text: '{"format":4}', says: /newer PrintRaft: update this one\.$/ },
   ])('whose shop.json is $name stays as it is', async ({ text, says }) => {
     const data = await emptyPlace();
     await writeFile(join(data, 'shop.json'), text);
@@ -485,8 +485,12 @@ describe('a cluster file', () => {
 
   it.each([
     { name: 'has no members', change: { members: [] }, says: /does not describe a shop at members: / },
-    { name: 'is of a newer format', change: { format: 3 }, says: /has format 3, which is newer than/ },
-    { name: 'is of an earlier format', change: { format: 1 }, says: /is of an earlier version of PrintRaft/ },
+    { name: 'is of a newer format', change: { format: 4 }, says: /has format 4, which is newer than/ },
+    {
+      name: 'is of an earlier format',
+      change: { format: 2 },
+      says: /is from an earlier version of PrintRaft/,
+    },
   ])('that $name is refused in a sentence', async ({ change, says }) => {
     const { path, data } = await clusterFile(change);
     const node = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);

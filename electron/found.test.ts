@@ -29,19 +29,19 @@ describe('what a directory belongs to', () => {
     const { belonging: own } = await shop();
     await writeBelonging(directory, own);
     await writeBelonging(directory, { ...own, started: true });
-    expect(await readBelonging(directory)).toEqual({ format: 2, ...own, started: true });
+    expect(await readBelonging(directory)).toEqual({ format: 3, ...own, started: true });
     expect(await readdir(directory)).toEqual(['shop.json']);
   });
 
   it.each([
-    ['half a file', '{"format":2,"node":"n-1"', /is damaged: it is not JSON\.$/],
+    ['half a file', '{"format":3,"node":"n-1"', /is damaged: it is not JSON\.$/],
     ['nothing', '', /is damaged: it is not JSON\.$/],
     ['no object', '7', /is damaged: /],
-    ['a missing part', '{"format":2,"node":"n-1","started":true}', /is damaged at founding: /],
-    ['an empty id', '{"format":2,"node":"","started":true,"founding":{}}', /is damaged at node: /],
+    ['a missing part', '{"format":3,"node":"n-1","started":true}', /is damaged at founding: /],
+    ['an empty id', '{"format":3,"node":"","started":true,"founding":{}}', /is damaged at node: /],
     [
       'a newer format',
-      '{"format":3,"whatever":true}',
+      '{"format":4,"whatever":true}',
       /was written by a newer PrintRaft: update this one\.$/,
     ],
     [

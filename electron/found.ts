@@ -1,5 +1,6 @@
 /** Which shop a data directory belongs to, kept in `shop.json` beside its log. */
 import { Troubled, trouble } from '../shared/contract/troubles.ts';
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -9,8 +10,10 @@ import { newNodeId } from './node-id.ts';
 import { Founding } from './replica/envelope.ts';
 import { writeAtomically } from './storage/files.ts';
 
-/** 2: the founding names the shop's authority and its members' keys. */
-const FORMAT = 2;
+/** Format of the data directory as a whole. 1 and 2 were pre-release formats and cannot be migrated. */
+const FORMAT = 3;
+
+const Preface = z.object({ format: z.number() });
 
 const Belonging = z.object({
   format: z.literal(FORMAT),
@@ -41,6 +44,19 @@ export class BelongingError extends Troubled {
   override readonly name = 'BelongingError';
 }
 
+/**
+ * Whether the directory has a format that is no longer supported. Nothing may be written to it then, not even a lock.
+ * Synchronous, because the desktop app must choose its profile folder before Electron is ready.
+ */
+export function hasObsoleteFormat(directory: string): boolean {
+  try {
+    return Preface.parse(JSON.parse(readFileSync(join(directory, 'shop.json'), 'utf8'))).format < FORMAT;
+  } catch {
+    // `readBelonging` reports a missing or damaged file.
+    return false;
+  }
+}
+
 /** Reads it; null for a directory that belongs to no shop yet. Rejects with BelongingError. */
 export async function readBelonging(directory: string): Promise<Belonging | null> {
   const path = join(directory, 'shop.json');
@@ -57,7 +73,7 @@ export async function readBelonging(directory: string): Promise<Belonging | null
   } catch (cause) {
     throw new BelongingError(trouble('notJson', { path }), { cause });
   }
-  const format = z.object({ format: z.number() }).safeParse(value);
+  const format = Preface.safeParse(value);
   if (format.success && format.data.format > FORMAT) {
     throw new BelongingError(trouble('newerOwnFile', { path }));
   }

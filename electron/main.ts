@@ -7,6 +7,8 @@ import { keepCrash } from './crash.ts';
 import { parseDesktopArguments } from './desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
+import { temporaryProfileRoot } from './desktop/profile.ts';
+import { hasObsoleteFormat } from './found.ts';
 import type { Intent } from './intent.ts';
 import { obeyStarter, tellStarter } from './launch/obey.ts';
 import { askedLan } from './lan-address.ts';
@@ -19,7 +21,8 @@ function main(): void {
   // Packed, the program's arguments follow its own name; unpacked, that of the folder it lies in.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
   const directory = directoryOf(options);
-  const logs = createLogFile(join(directory, 'desktop', 'logs'));
+  const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
+  const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
   const log = (sentence: string) => {
     say(sentence);
     logs.write(sentence);
@@ -38,6 +41,7 @@ function main(): void {
   if (console === null) throw new Error('The console is not built; npm run build does that.');
   exit = runDesktop({
     directory,
+    profileRoot,
     build: __BUILD__,
     console,
     preload: beside('preload.cjs'),

@@ -10,7 +10,13 @@ import type { Finding } from '../shared/contract/health.ts';
 import { Welcome } from './admission.ts';
 import { computerName } from './computer-name.ts';
 import { createDiscovery } from './discovery/discovery.ts';
-import { type Belonging, BelongingError, foundShop, readBelonging, writeBelonging } from './found.ts';
+  type Belonging,
+  BelongingError,
+  foundShop,
+  hasObsoleteFormat,
+  readBelonging,
+  writeBelonging,
+} from './found.ts';
 import { ownCertificate } from './http/lan/certificate.ts';
 import { keepIdentity } from './founding.ts';
 import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
@@ -82,6 +88,7 @@ type Undo = (() => Promise<unknown>)[];
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, log } = options;
+  if (hasObsoleteFormat(directory)) throw new BelongingError(trouble('earlierShop', { path: directory }));
   const undo: Undo = [];
   try {
     await takeDirectory(directory, undo);

@@ -41,8 +41,10 @@ export type DeskNode = Sleeper &
   }>;
 
 export type DesktopOptions = Readonly<{
-  /** The data directory; Electron's own files lie in a folder of it. */
+  /** The data directory. */
   directory: string;
+  /** Parent of the `desktop` folder with Electron's profile and the settings. Normally the data directory. */
+  profileRoot: string;
   build: string;
   /** The built console. */
   console: string;
@@ -94,7 +96,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
     return exit;
   }
   app.setName('PrintRaft');
-  app.setPath('userData', profileIn(options.directory));
+  app.setPath('userData', profileIn(options.profileRoot));
   // The app's pages load nothing from any network; with this they could not find it either.
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');
   app.commandLine.appendSwitch('disable-background-networking');
@@ -124,8 +126,8 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
 }
 
 async function open(options: DesktopOptions, ending: Ending, handed: Handed): Promise<void> {
-  const { log, build, directory } = options;
-  const settings = openSettings(join(directory, 'desktop', 'settings.json'));
+  const { log, build, profileRoot } = options;
+  const settings = openSettings(join(profileRoot, 'desktop', 'settings.json'));
   const speaker = createSpeaker(settings, () => app.getPreferredSystemLanguages());
   const breach = createBreaches(log);
   let assets = await listAssets(options.console);

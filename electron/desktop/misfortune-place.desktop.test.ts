@@ -26,6 +26,17 @@ describe('a second user of this computer, to whom the first has left no port', (
   });
 });
 
+describe('a data directory in a pre-release format', () => {
+  it('is refused in the window and left untouched', async () => {
+    const data = await emptyPlace();
+    await writeFile(join(data, 'shop.json'), '{"format":2}');
+    const { app } = await startSolo(data);
+    expect((await showsTrouble(app)).reason).toContain('an earlier version of PrintRaft');
+    expect(await readdir(data)).toEqual(['shop.json']);
+    expect(await readFile(join(data, 'shop.json'), 'utf8')).toBe('{"format":2}');
+  });
+});
+
 describe('a data directory that another process works on', () => {
   it('is left alone: the window names the process, and tries again until that has ended', async () => {
     const data = await emptyPlace();

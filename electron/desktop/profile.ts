@@ -1,10 +1,24 @@
 /** Where Electron keeps what is its own: caches, the form drafts of the window. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** More than Chromium writes before there is a window. */
 const ROOM = 256 * 1024;
+
+/**
+ * Creates a temporary stand-in for a data directory that must not be written to. The settings are copied, so that the
+ * window can explain the problem in the user's language.
+ */
+export function temporaryProfileRoot(directory: string): string {
+  const root = mkdtempSync(join(tmpdir(), 'printraft-'));
+  try {
+    copyFileSync(join(directory, 'desktop', 'settings.json'), join(profileIn(root), 'settings.json'));
+  } catch {
+    // No settings were saved: the defaults apply.
+  }
+  return root;
+}
 
 /**
  * The folder for it in a data directory, made if it is missing. Where nothing can be written there (a

@@ -5,7 +5,7 @@ import type { Hello, Judge, RefusalCode } from './types.ts';
 import type { NodeId } from '../raft/types.ts';
 
 const MAGIC = 'printraft';
-const VERSION = 2;
+const VERSION = 3;
 /** No hello is longer, so nobody unknown makes this node hold more than that. */
 export const MAX_HELLO_BYTES = 64 * 1024;
 

@@ -159,7 +159,7 @@ describe('a node that listens over TLS', () => {
 
   it.each([
     ['not printraft', { ...(helloFrame(helloOf('b'), [], 'a') as object), magic: 'printrafd' }],
-    ['other version', { ...(helloFrame(helloOf('b'), [], 'a') as object), version: 1 }],
+    ['other version', { ...(helloFrame(helloOf('b'), [], 'a') as object), version: 2 }],
     ['other version', { magic: 'printraft', version: 99, all: 'else is new' }],
     ['not printraft', { type: 'good' }],
     ['not printraft', null],

@@ -33,7 +33,7 @@ import {
 } from './secure.ts';
 import type { Address, DropCounts, Hello, LinkEvents, LinkIdentity, Links, RefusalCode } from './types.ts';
 
-/** Times `LinkTiming.ping` without a word. Peers say something three of these apart, earlier versions more often. */
+/** Times `LinkTiming.ping` without a word. Peers say something three of these apart. */
 const SILENT_TICKS = 7;
 const LAST_MS = 1_000;
 /** What is large and waits to be sent, in bytes: a snapshot's chunk or two. */

@@ -252,7 +252,7 @@ describe('an authority that is not committed in time', () => {
     const shop = await proposed();
     const { succession } = shop.nodes.get('a')!;
     expect(succession.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
-    shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret' });
+    shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret', tombstones: 1 });
     expect(succession.signer()).toBeNull();
   });
 

@@ -117,7 +117,7 @@ describe('a heartbeat', () => {
     expect(met).toContain('n4');
   });
 
-  it('goes more often to a learner of an earlier version, which would give up its leader', () => {
+  it('goes more often to a learner that has not confirmed its longer timeout', () => {
     const lone = new Lone({ fallbackConfiguration, learnerHeartbeatTicks: 4, restHeartbeatTicks: 20 }).lead();
     const { term, lastIndex } = lone.view;
     lone.sync();

@@ -117,7 +117,7 @@ export function acknowledged(peer: PeerProgress, match: Index): boolean {
 export function disconnected(peer: PeerProgress): void {
   peer.match = 0;
   peer.toldCommit = 0;
-  // It may come back as an earlier version, or with less to do.
+  // It may come back as a voter, or with less to do.
   peer.patient = false;
   peer.behind = false;
   becomeProbe(peer, peer.next);

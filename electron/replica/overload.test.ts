@@ -119,7 +119,7 @@ it('nobody waits for entries that only a former leader, or one that does not lea
   const shop = await openShop();
   const leader = await shop.ready();
   const [one = '', other = ''] = shop.followers();
-  const well = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: null };
+  const well = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: 0 };
   const far = { type: 'status', applied: 1_000, last: 1_000, ...well } as const;
   const lags = () => [one, other].map((id) => shop.node(id).running.status().lag);
   shop.say(other, one, far);

@@ -88,8 +88,7 @@ describe('how a replica is', () => {
     exchange.up('d');
     expect([toldInBeat(), toldInBeat()]).toEqual([['d'], ['d']]);
     expect(lastTo.get('d')?.asks).toBe(true);
-    // As an earlier version does, which never tells the time.
-    exchange.heard('d', { ...THEIRS, wall: null });
+    exchange.heard('d', THEIRS);
     expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
   });
 

@@ -66,7 +66,7 @@ export class StatusExchange {
     if (this.#clockWatch.wasSet()) this.#forgetClocks();
     this.#countOverdue();
     const message = this.#message();
-    const isDue = this.#news.isDue({ ...message, wall: null });
+    const isDue = this.#news.isDue({ ...message, wall: 0 });
     const peers = isDue ? this.#options.links.connected() : this.#owed;
     if (peers.size === 0) return;
     const isKnown = (peer: NodeId) => typeof this.#peers.get(peer)?.clockAheadMs === 'number';
@@ -74,7 +74,7 @@ export class StatusExchange {
   }
 
   heard(peer: NodeId, { applied, last, damaged, forked, stalled, rules, wall, asks }: Of<'status'>): void {
-    const clockAheadMs = wall === null ? null : wall - this.#options.clock.wall();
+    const clockAheadMs = wall - this.#options.clock.wall();
     const lag = Math.max(0, this.#options.commit() - applied);
     this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);

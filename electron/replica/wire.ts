@@ -81,7 +81,7 @@ const Wire = z.discriminatedUnion('type', [
     /** The newest rules that its program knows. */
     rules: z.int().positive(),
     /** What its clock says, for people only. */
-    wall: z.number().nullable(),
+    wall: z.number(),
     /** It does not know the same of the receiver, and wants to be told. */
     asks: z.boolean().optional(),
   }),

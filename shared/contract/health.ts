@@ -23,8 +23,8 @@ export const Member = z.object({
   link: z.object({ host: z.string(), port: z.number() }).nullable(),
   /** Changes that it has yet to take in, as last heard; null when unknown. */
   lag: z.number().nullable(),
-  /** It says that its disk does not answer. Earlier versions do not tell. */
-  diskHangs: z.boolean().default(false),
+  /** It says that its disk does not answer. */
+  diskHangs: z.boolean(),
   /** Somebody says that it is always on. */
   pinned: z.boolean(),
   /** It is on its way out of the shop. */

@@ -8,7 +8,7 @@ const hash = 'A'.repeat(43);
 const hello: Frame = {
   type: 'hello',
   protocol: 'printraft-join',
-  version: 1,
+  version: 2,
   node: 'n-1',
   name: 'Laser-PC',
   addresses: [],
@@ -55,11 +55,11 @@ describe('a frame', () => {
   });
 
   it('of another version says which side to update', () => {
-    expect(read({ type: 'hello', protocol: 'printraft-join', version: 2, new: true })).toEqual({
+    expect(read({ type: 'hello', protocol: 'printraft-join', version: 3, new: true })).toEqual({
       ok: false,
       code: 'updateMember',
     });
-    expect(read({ ...hello, version: 0 })).toEqual({ ok: false, code: 'updateNewcomer' });
+    expect(read({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateNewcomer' });
   });
 
   it('is bad, and no more than that, whatever the bytes are', () => {

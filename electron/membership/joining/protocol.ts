@@ -22,7 +22,7 @@ import { Id, requiredLine } from '../../../shared/domain/text.ts';
 import { RefusalCode } from './refusal.ts';
 
 export const PROTOCOL = 'printraft-join';
-export const VERSION = 1;
+export const VERSION = 2;
 
 /** What authorities may take of the frame of terms, which links bound (`MAX_JOIN_FRAME`): the newest that fit are shown. */
 export const MAX_AUTHORITIES_CHARS = 12 * 1024;

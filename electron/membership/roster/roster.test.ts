@@ -142,14 +142,6 @@ describe('an invitation', () => {
     expect(after).toEqual(['unknownInvitation', 'ok']);
   });
 
-  it('of an older version, which let any text pass as a label, is read as ever', () => {
-    const label = 'Ben\u202eneB\n';
-    const old = { id: 'i', label, kind: 'invitation', verifier: 'v', uses: 1, forMs: HOUR } as const;
-    const shop = new Shop();
-    expect(shop.do({ type: 'roster.invite', ...old })).toBe('ok');
-    expect(shop.roster.invitations).toMatchObject([{ label }]);
-  });
-
   it('makes room for new ones once it has ended', () => {
     const shop = new Shop();
     for (let n = 0; n < 100; n++) expect(shop.invite(`i${n}`, 1, 1_000)).toBe('ok');
@@ -224,7 +216,7 @@ describe('leaving', () => {
     shop.admit('b');
     shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(needsNewAuthority(shop.roster)).toBe(true);
-    const next = { type: 'roster.succeed', generation: 1, certificate: 'MII' } as const;
+    const next = { type: 'roster.succeed', generation: 1, certificate: 'MII', tombstones: 1 } as const;
     expect([shop.do(next), shop.do(next)]).toEqual(['ok', 'staleAuthority']);
     expect(needsNewAuthority(shop.roster)).toBe(false);
   });

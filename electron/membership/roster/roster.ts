@@ -193,7 +193,7 @@ function sample(roster: Roster, { online }: Of<'roster.sample'>, age: number): R
  * latest removal, since the removed one may have been handed its key.
  */
 function succeed(roster: Roster, command: Of<'roster.succeed'>): RosterResult {
-  const { generation, certificate, tombstones = roster.tombstones.length } = command;
+  const { generation, certificate, tombstones } = command;
   const newest = roster.authorities.at(-1)?.generation ?? -1;
   if (generation !== newest + 1 || tombstones !== roster.tombstones.length)
     return refuse(roster, { code: 'staleAuthority', params: {} });

@@ -72,7 +72,7 @@ export type Authority = z.output<typeof Authority>;
 export const Invitation = z
   .strictObject({
     id: Id,
-    /** For the list on screen. Older versions let any text pass: what they wrote has to be read for ever. */
+    /** For the list on screen. */
     label: z.string().max(80),
     kind: z.enum(['invitation', 'keyFile']),
     /** What the newcomer's proof is checked with (`joining/secrets.ts`). */
@@ -150,8 +150,8 @@ export const RosterCommand = z.discriminatedUnion('type', [
     type: z.literal('roster.succeed'),
     generation: z.int().positive(),
     certificate: z.string().min(1).max(4_096),
-    /** How many there were before its key was handed out; not said before version 8 of the rules. */
-    tombstones: z.int().nonnegative().optional(),
+    /** How many there were before its key was handed out. */
+    tombstones: z.int().nonnegative(),
   }),
 ]);
 export type RosterCommand = Readonly<z.output<typeof RosterCommand>>;
