@@ -49,6 +49,7 @@ const discovery = '^electron/discovery/';
 const files = '^electron/storage/files\\.ts$';
 const certificates = '^electron/x509\\.ts$';
 const cards = '^electron/network-cards\\.ts$';
+const logging = '^electron/logging/';
 const metrics = '^electron/metrics/';
 const viewer = '^electron/viewer/';
 const address = '^electron/links/(address|types)\\.ts$';
@@ -102,8 +103,9 @@ module.exports = {
     room('raft', raft, []),
     packages('raft', raft, []),
     room('storage', storage, [raftTypes, contract]),
+    room('logging', logging, []),
     room('rations', rations, []),
-    room('links', links, [raftTypes, contract, rations]),
+    room('links', links, [logging, raftTypes, contract, rations]),
     room('discovery', discovery, [cards]),
     packages('discovery', discovery, [
       'node_modules/(mdns-js|dns-js|zod)/',
@@ -113,8 +115,9 @@ module.exports = {
     room('replica', replica, [raft, storage, links, domain, contract, roster]),
     room('metrics', metrics, [contract, '^electron/replica/meters\\.ts$']),
     packages('metrics', metrics, ['node_modules/prom-client/', '^(node:)?(perf_hooks|fs)$']),
-    room('viewer', viewer, [contract, domain, words, transfer, api]),
+    room('viewer', viewer, [logging, contract, domain, words, transfer, api]),
     room('http', '^electron/http/', [
+      logging,
       contract,
       domain,
       words,
@@ -127,6 +130,7 @@ module.exports = {
       rations,
     ]),
     room('desktop', '^electron/desktop/', [
+      logging,
       contract,
       domain,
       words,

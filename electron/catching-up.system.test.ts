@@ -6,6 +6,7 @@ import type { Intent } from './intent.ts';
 import { encodeFrame } from './links/frames.ts';
 import { Stranger } from './links/testing/stranger.ts';
 import type { Address } from './links/types.ts';
+import { testLogger } from './logging/testing/test-logger.ts';
 import { issueLeaf } from './membership/identity/authority.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { publicKeyOf } from './membership/identity/keys.ts';
@@ -38,7 +39,7 @@ async function start(intent: Intent, directory: string, link?: Address) {
     link: link ?? (await freeAddress()),
     console: null,
     build: 'test',
-    log: () => undefined,
+    log: testLogger(),
     fatal: (cause) => expect.unreachable(String(cause)),
   });
   onTestFinished(() => node.stop());

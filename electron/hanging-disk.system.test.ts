@@ -47,7 +47,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
 
     disk.recover();
     await untilMode(workstation, 'alone');
-    await running.said(/The disk took [\d.]+ s for one write/);
+    await running.said(/A disk write took [\d.]+ s/);
     expect(await workstation.adds('later')).toBe(true);
     expect(await workstation.ask('GET', '/api/v1/printers')).not.toContain('refused');
   });
@@ -58,7 +58,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     await add(first.workstation, 'caught');
     running.signal('SIGTERM');
     await until('its end', () => !running.isRunning);
-    await running.said(/The disk does not answer/);
+    await running.said(/The disk is not responding/);
   });
 
   it('leaves the others reading, and refusing changes for that reason, where they cannot do without it', async () => {

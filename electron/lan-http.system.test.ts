@@ -37,7 +37,7 @@ describe('a workstation with --lan-http', () => {
     const { data, lan, start, cli, callable } = await workplace();
     const first = start(['--lan-http', at(lan)]);
     const [, shown = ''] = await first.said(
-      /Devices with a token come in at .*; SHA-256 of the certificate: ([0-9A-F:]+)\./,
+      /Devices with a token can connect at .*; SHA-256 of the certificate: ([0-9A-F:]+)\./,
     );
     const added = await cli('devices', 'add', 'Tablet', '--json');
     expect(added).toMatchObject({ code: 0, stderr: '' });
@@ -57,7 +57,7 @@ describe('a workstation with --lan-http', () => {
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
 
     const second = start([], { PRINTRAFT_LAN_HTTP: at(lan) });
-    await second.said(/Devices with a token come in/);
+    await second.said(/Devices with a token can connect/);
     expect(await peers(bearer)).toBe(200);
     const listed = await cli('devices', 'list');
     expect(listed.stdout).toMatch(/^DEVICE +ADDED +LAST USED\nTablet .* \d{4}-\d\d-\d\d\n/);

@@ -11,6 +11,7 @@ import { type Lan, startLan } from './http/lan/server.ts';
 import type { Room } from './http/concurrency-limit.ts';
 import { forDevices } from './device-view.ts';
 import type { LanAddress } from './lan-address.ts';
+import type { Logger } from './logging/logger.ts';
 import { freeLan, PlaceError } from './places.ts';
 import type { Workstation } from './workstation-interface.ts';
 
@@ -30,9 +31,9 @@ export async function prepareLan(
   directory: string,
   asked: LanAddress | null,
   mayBeOff: boolean,
-  log: (sentence: string) => void,
+  log: Logger,
 ): Promise<PreparedLan> {
-  const devices = await openDevices(directory, (sentence) => log(sentence)).catch((cause: unknown) => {
+  const devices = await openDevices(directory, log).catch((cause: unknown) => {
     if (cause instanceof DevicesError) return cause;
     throw cause;
   });
@@ -64,7 +65,7 @@ export async function openLan(
     certificate: CertificateSource;
     imports: Room;
     metrics: () => Promise<string>;
-    log: (sentence: string) => void;
+    log: Logger;
   }>,
 ): Promise<OpenLan> {
   const { workstation, console, build, certificate, imports, metrics, log } = options;
@@ -88,7 +89,9 @@ export async function openLan(
         });
   if (lan !== null) {
     const { origins, fingerprint } = lan.door();
-    log(`Devices with a token come in at ${origins.join(', ')}; SHA-256 of the certificate: ${fingerprint}.`);
+    log.info(
+      `Devices with a token can connect at ${origins.join(', ')}; SHA-256 of the certificate: ${fingerprint}.`,
+    );
   }
   return {
     desk: { devices: list, lan: () => lan?.door() ?? null },

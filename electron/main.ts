@@ -12,7 +12,8 @@ import { hasObsoleteFormat } from './found.ts';
 import type { Intent } from './intent.ts';
 import { obeyStarter, tellStarter } from './launch/obey.ts';
 import { askedLan } from './lan-address.ts';
-import { consoleDirectory, die, say } from './process.ts';
+import { createLogger, writeToStderr } from './logging/logger.ts';
+import { consoleDirectory, die } from './process.ts';
 import { runNode } from './run-node.ts';
 
 const beside = (file: string) => fileURLToPath(new URL(file, import.meta.url));
@@ -23,17 +24,14 @@ function main(): void {
   const directory = directoryOf(options);
   const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
   const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
-  const log = (sentence: string) => {
-    say(sentence);
-    logs.write(sentence);
-  };
+  const log = createLogger([writeToStderr, logs.write]);
   // Whoever listened may be gone (a closed terminal): no reason to end a workstation.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   // Electron's own way out closes the window first, which the app would take for an accident.
   let exit: (code: number) => void = (code) => process.exit(code);
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (cause: unknown) => {
-      log(`printraft: ${keepCrash(directory, cause)}`);
+      log.fatal(keepCrash(directory, cause));
       exit(1);
     });
   }

@@ -1,12 +1,12 @@
 /** Starts the member of a shop that a data directory is: opens its records, begins its boot, runs it. */
 import { trouble } from '../shared/contract/troubles.ts';
-import { messageOf } from '../shared/contract/message-of.ts';
 import type { Finding } from '../shared/contract/health.ts';
 import { watchRoom } from './disk-room.ts';
 import type { Discovery } from './discovery/types.ts';
 import { type Belonging, BelongingError, writeBelonging } from './found.ts';
 import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
 import type { Address } from './links/types.ts';
+import type { Logger } from './logging/logger.ts';
 import type { Meters } from './metrics/meters.ts';
 import { createKeyStore, startBoot } from './membership/identity/key-store.ts';
 import { Removals } from './membership/identity/removals.ts';
@@ -25,7 +25,7 @@ export type MemberOptions = Readonly<{
   discovery: Discovery | null;
   findings: readonly Finding[];
   meters: Meters;
-  log: (sentence: string) => void;
+  log: Logger;
   fatal: (cause: unknown) => void;
 }> &
   MemberEvents;
@@ -41,7 +41,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
   let workstation: RunningWorkstation;
   let noting = Promise.resolve();
   try {
-    for (const { message } of storage.opened.findings) log(message);
+    for (const { message } of storage.opened.findings) log.warn(message);
     assertNotLost(storage, belonging, directory);
     await assertOwnRecords(storage, belonging, directory);
     const claim = () => claimRecords(recordsOf(directory), { node: belonging.node, clusterId, shop });
@@ -54,7 +54,9 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     const store = createKeyStore(directory);
     const identity = await withRoom(directory, () => inDirectory(directory, () => startBoot(store)));
     const authorities = await store.readAuthorities();
-    const removals = await Removals.open(store, (cause) => log(messageOf(cause)));
+    const removals = await Removals.open(store, (cause) =>
+      log.error({ err: cause }, 'Could not access the list of removed members.'),
+    );
     const member = { ...options, ...belonging, identity, authorities, removals, store, storage, findings };
     workstation = await startWorkstation({ ...member, written: () => noting });
   } catch (cause) {

@@ -5,6 +5,7 @@ import { messageOf } from '../shared/contract/message-of.ts';
 import { keepCrash } from './crash.ts';
 import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from './disk-wait.ts';
 import type { Address } from './links/types.ts';
+import { createLogger, writeToStderr } from './logging/logger.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
 
 /** Where the built console lies beside the built entries, or null. */
@@ -31,12 +32,13 @@ export async function runProcess(
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (cause: unknown) => crash(options.directory, cause));
   }
+  const log = createLogger([writeToStderr]);
   let ending = false;
   const end = (code: number) => {
     // npm and the terminal may each send the same signal.
     if (ending) return;
     ending = true;
-    setTimeout(() => (waitsForDisk() ? abandonDisk(say) : process.exit(code)), DISK_WAIT_MS).unref();
+    setTimeout(() => (waitsForDisk() ? abandonDisk(log) : process.exit(code)), DISK_WAIT_MS).unref();
     void starting
       .then((running) => running.stop())
       .then(
@@ -56,9 +58,9 @@ export async function runProcess(
     ...options,
     console: consoleDirectory(),
     build: __BUILD__,
-    log: say,
+    log,
     fatal: (cause) => {
-      say(`printraft: ${messageOf(cause)}`);
+      log.fatal(messageOf(cause));
       end(1);
     },
   });

@@ -10,6 +10,7 @@ import { memberSaid } from '../shared/contract/membership-words.ts';
 import type { Discovery, Sighting } from './discovery/types.ts';
 import { type Belonging, BelongingError } from './found.ts';
 import type { Address } from './links/types.ts';
+import type { Logger } from './logging/logger.ts';
 import { createLobby, type LobbyWorkstation } from './lobby.ts';
 import { startJoining, type Way, type AttemptEvents } from './newcomer.ts';
 import type { Roster } from './membership/roster/types.ts';
@@ -41,8 +42,7 @@ export type ResidencePorts = Readonly<{
   saveGrant: (prospect: Prospect, ...grant: Parameters<JoinOptions['save']>) => Promise<Belonging>;
   /** Puts a former member's records aside. */
   putAside: () => Promise<void>;
-  /** What somebody without a screen has to know. */
-  log: (sentence: string) => void;
+  log: Logger;
   /** A change that cannot be undone has failed half way; the process has to end. */
   fatal: (cause: unknown) => void;
 }>;
@@ -245,12 +245,12 @@ const formerOf = ({ founding }: Belonging, why: Ended): Lobby['former'] => ({
 });
 
 /** Says as well what the attempt waits for or failed for, each sentence once. */
-function aloud({ joining }: AttemptEvents, log: (sentence: string) => void): AttemptEvents {
+function aloud({ joining }: AttemptEvents, log: Logger): AttemptEvents {
   let last = '';
   return {
     joining: (state) => {
       const sentence = 'sentence' in state ? state.sentence : '';
-      if (sentence !== '' && sentence !== last) log(sentence);
+      if (sentence !== '' && sentence !== last) log.info(sentence);
       last = sentence;
       joining(state);
     },

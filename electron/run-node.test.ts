@@ -1,6 +1,7 @@
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { testLogger } from './logging/testing/test-logger.ts';
 import { runNode } from './run-node.ts';
 import { contentsOf, emptyPlace } from './testing/place.ts';
 
@@ -20,7 +21,7 @@ it('refuses a data directory in a pre-release format without writing to it', asy
     link: undefined,
     console: null,
     build: 'test',
-    log: () => undefined,
+    log: testLogger(),
     fatal: () => undefined,
   });
 

@@ -20,6 +20,7 @@ import { createDiscovery } from './discovery/discovery.ts';
 import { ownCertificate } from './http/lan/certificate.ts';
 import { keepIdentity } from './founding.ts';
 import { inDirectory, recordsOf, withRoom } from './in-directory.ts';
+import type { Logger } from './logging/logger.ts';
 import { startMember } from './member.ts';
 import { startHttp } from './http/server.ts';
 import { createRoom } from './http/concurrency-limit.ts';
@@ -60,7 +61,7 @@ export type NodeOptions = Asked &
     /** The built console, or null to serve REST only. */
     console: string | null;
     build: string;
-    log: (sentence: string) => void;
+    log: Logger;
     /** The workstation cannot go on and has stopped taking part; the process should end. */
     fatal: (cause: unknown) => void;
   }>;
@@ -94,7 +95,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     await takeDirectory(directory, undo);
     const move = options.startsOver === true ? putAside : finishPuttingAside;
     const aside = await inDirectory<string | null>(directory, () => move(directory));
-    if (aside !== null) log(lieIn(aside));
+    if (aside !== null) log.info(movedMessage(aside));
     const known = await readBelonging(directory);
     if (known === null) await assertNobodysRecords(directory);
     const wanted = belongingFor(directory, known, options.intent);
@@ -262,7 +263,7 @@ function residencePorts(options: ForMember, places: Places, link: () => Promise<
       return belonging;
     },
     putAside: async () => {
-      log(lieIn(await inDirectory(directory, () => putAside(directory))));
+      log.info(movedMessage(await inDirectory(directory, () => putAside(directory))));
     },
     log,
     fatal,
@@ -277,7 +278,7 @@ async function joinUnattended(residence: Residence, directory: string, intent: I
   else if (await isThere(left)) residence.joinBy({ kind: 'keyFile', path: left });
 }
 
-const lieIn = (aside: string) => `The records of the former shop lie in ${aside} now.`;
+const movedMessage = (aside: string) => `Moved the previous shop's data to ${aside}.`;
 
 const isThere = (path: string): Promise<boolean> =>
   access(path).then(

@@ -8,6 +8,7 @@ import { admit } from './admission.ts';
 import { draw } from './invitations.ts';
 import { isCopy } from './links/boot.ts';
 import type { Address, Hello, Links, Peer, RefusalCode } from './links/types.ts';
+import type { Logger } from './logging/logger.ts';
 import { manageMember } from './member-actions.ts';
 import type { Aside } from './membership/asides.ts';
 import { createAuthority } from './membership/identity/authority.ts';
@@ -52,7 +53,7 @@ export type StewardshipOptions = WhereaboutsOptions &
     links: Pick<Links<WireMessage>, 'disconnect'>;
     /** Health changed. */
     changed: () => void;
-    log: (sentence: string) => void;
+    log: Logger;
   }>;
 
 export class Stewardship {
@@ -290,7 +291,7 @@ export class Stewardship {
         const parent = { generation, privateKey: this.#keys.get(generation) ?? '' };
         return createAuthority({ clusterId: founding.clusterId, generation: generation + 1, parent });
       },
-      failed: (cause) => log(`The shop's authority could not be replaced now: ${String(cause)}.`),
+      failed: (cause) => log.warn({ err: cause }, 'Could not rotate the cluster CA.'),
     });
   }
 
@@ -317,7 +318,7 @@ export class Stewardship {
       changed,
       ended: (host, outcome) => {
         if (outcome.ok || !told.admits(host, performance.now())) return;
-        log(`Did not let in ${host}: ${refusalSentence(outcome.refusal)}`);
+        log.warn(`Rejected a join request from ${host}: ${refusalSentence(outcome.refusal)}`);
       },
       now: () => performance.now(),
     });

@@ -8,6 +8,7 @@ import { healthOf } from './health.ts';
 import { createTlsLinks } from './links/tls.ts';
 import type { Address } from './links/types.ts';
 import type { Discovery } from './discovery/types.ts';
+import type { Logger } from './logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from './membership/identity/key-store.ts';
 import type { Removals } from './membership/identity/removals.ts';
 import { judgeLink } from './membership/identity/trust.ts';
@@ -67,7 +68,7 @@ export type WorkstationOptions = Readonly<{
   findings: () => readonly Finding[];
   /** What it measures of itself. */
   meters: Meters;
-  log: (sentence: string) => void;
+  log: Logger;
   /** The workstation cannot go on and has stopped; the process should end. */
   fatal: (cause: unknown) => void;
 }> &
@@ -183,7 +184,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       },
       refused: (peer, code) => stewardship.refused(peer, code),
       // Only afterwards: the log may lie on the same disk.
-      stalled: (ms) => options.log(`The disk took ${(ms / 1_000).toFixed(1)} s for one write.`),
+      stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
         giveUp();
         if (cause instanceof DivergedError) options.diverged(roster);

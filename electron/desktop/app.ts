@@ -7,6 +7,7 @@ import { app, Menu, powerMonitor, session } from 'electron';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { ENGLISH, type Words } from '../../shared/words/words.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { listAssets } from './assets.ts';
 import { createBreaches } from './breaches.ts';
@@ -60,7 +61,7 @@ export type DesktopOptions = Readonly<{
    * @param startsOver what it was is put aside first, and it belongs to no shop
    */
   start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DeskNode>;
-  log: (sentence: string) => void;
+  log: Logger;
   /** Where that is kept. */
   logs: LogFile;
   /** Arguments with which a start at login begins, beside that it is hidden. */
@@ -105,7 +106,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
   // Date fields by the language of the page, which is the one that was chosen, and not by the system's.
   app.commandLine.appendSwitch('enable-blink-features', 'LangAttributeAwareFormControlUI');
   if (!app.requestSingleInstanceLock()) {
-    options.log('PrintRaft is open already; its window is shown.');
+    options.log.info('PrintRaft is already running; showing its window.');
     exit(0);
     return exit;
   }
@@ -119,7 +120,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
     .whenReady()
     .then(() => open(options, ending, handed))
     .catch((cause: unknown) => {
-      options.log(`printraft: ${messageOf(cause)}`);
+      options.log.fatal(messageOf(cause));
       exit(1);
     });
   return exit;
@@ -142,7 +143,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
     page?.act(id);
   };
   const openLogs = () => {
-    services.openLogs().catch((cause: unknown) => log(`The logs could not be shown: ${messageOf(cause)}`));
+    services.openLogs().catch((cause: unknown) => log.warn({ err: cause }, 'Could not open the log folder.'));
   };
   const menuBar = openMenuBar({
     speaker,
@@ -211,7 +212,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
       breach,
       flood: () => {
         // Not as a breach: those are counted only, once a page has done many.
-        log("The window's page sent more than any page may; its process is ended.");
+        log.error('The renderer exceeded its IPC limit; terminating it.');
         desk.punish();
       },
     });
@@ -237,7 +238,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
 
   const fail = (telling: Telling) => {
     trouble = telling;
-    log(`printraft: ${telling(ENGLISH).sentence}`);
+    log.fatal(telling(ENGLISH).sentence);
     if (ending.begun) return;
     presence.failed((words) => telling(words).sentence);
     menuBar.follow(null);

@@ -59,7 +59,7 @@ describe('a message', () => {
     ];
     for (const [channel, args] of wrong) {
       await evaluate(`raw.send('${channel}'${args})`);
-      await victim.tells(`got ${channel} with a wrong shape`);
+      await victim.tells(`sent ${channel} with an invalid payload`);
     }
     expect(await inMain(victim.app, '({}).polluted === undefined')).toBe(true);
     await victim.console();
@@ -99,7 +99,7 @@ describe('a message', () => {
     })`);
     expect(heard).toBe(1);
     await evaluate(`raw.send('viewer:open', 'mine'); raw.send('viewer:taken', 'mine', 1e12)`);
-    await victim.tells('claims to have taken what it was not sent');
+    await victim.tells('acknowledged data that was never sent');
   });
 });
 
@@ -113,7 +113,7 @@ describe('a sender', () => {
           .then(() => window.webContents.executeJavaScript('printraft.listen(() => 1)'));
       })()`,
     );
-    await victim.tells('got viewer:open from a stranger');
+    await victim.tells('sent viewer:open from an untrusted frame');
   });
 
   it('that is a frame at the console’s address, but not the main one, is a stranger', async () => {
@@ -126,8 +126,8 @@ describe('a sender', () => {
         webContents.ipc.emit('viewer:open', { sender: webContents, senderFrame: null }, 'mine');
       })()`,
     );
-    await victim.tells('got viewer:open from a stranger');
-    await victim.tells('got viewer:open from a stranger');
+    await victim.tells('sent viewer:open from an untrusted frame');
+    await victim.tells('sent viewer:open from an untrusted frame');
   });
 
   it('that is another window with the app’s preload gets no answer', async () => {
@@ -162,8 +162,8 @@ describe('a flood', () => {
   ])('of %s ends the page’s process, and the next page works', async (_what, message) => {
     const before = await memory();
     (await victim.console()).evaluate(`raw.flood(3_000, ${message})`).catch(() => undefined);
-    await victim.tells('sent more than any page may');
-    await victim.app.said(/The window's page ended/);
+    await victim.tells('exceeded its IPC limit');
+    await victim.app.said(/The renderer process exited/);
     // A connection that is made too soon meets the page that has ended.
     await until('the next page', () => inMain(victim.app, IS_THERE).then(Boolean));
     await victim.console();

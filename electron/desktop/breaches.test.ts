@@ -1,20 +1,18 @@
 import { expect, it } from 'vitest';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createBreaches } from './breaches.ts';
 
 function logged() {
   const sentences: string[] = [];
   let now = 0;
-  const breach = createBreaches(
-    (sentence) => sentences.push(sentence),
-    () => now,
-  );
+  const breach = createBreaches(testLogger(sentences), () => now);
   return { sentences, breach, pass: (ms: number) => (now += ms) };
 }
 
 it('tells of each thing that the page may not', () => {
   const { sentences, breach } = logged();
   breach('asked for the camera');
-  expect(sentences).toEqual(["The window's page asked for the camera, which it may not."]);
+  expect(sentences).toEqual(['Policy violation: the renderer asked for the camera.']);
 });
 
 it('tells of 20 a minute and then only how many more there were, so that nobody fills a disk with them', () => {
@@ -24,8 +22,8 @@ it('tells of 20 a minute and then only how many more there were, so that nobody 
   pass(60_000);
   breach('went elsewhere');
   expect(sentences.slice(20)).toEqual([
-    "The window's page did 980 more things that it may not.",
-    "The window's page went elsewhere, which it may not.",
+    'Suppressed 980 more policy violations.',
+    'Policy violation: the renderer went elsewhere.',
   ]);
 });
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { app, clipboard, shell } from 'electron';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import { ARCHIVES } from '../../shared/domain/model.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { appImageOf } from './app-image.ts';
 import { diagnosis } from './diagnosis.ts';
@@ -29,7 +30,7 @@ export type DeskServicesOptions = Readonly<{
   speaker: Speaker;
   /** The workstation that runs; null: none. */
   workstation: () => Workstation | null;
-  log: (sentence: string) => void;
+  log: Logger;
 }>;
 
 export type DeskServices = Readonly<{

@@ -3,7 +3,7 @@ import type { Health } from '../../shared/contract/health.ts';
 import { findingWords } from '../../shared/contract/health-words.ts';
 import type { Lobby } from '../../shared/contract/membership.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
-import { withoutTraces } from './logs/scrub.ts';
+import { withoutTraces } from '../logging/scrub.ts';
 
 export type Facts = Readonly<{
   at: Date;

@@ -47,7 +47,7 @@ export function openDoor(contents: WebContents, { breach, flood }: Doorman): Doo
   // A process that is not ours any more can send where nobody listens, and that costs us too.
   const elsewhere = (_event: unknown, channel: string) => {
     if (!known.has(channel) && spend())
-      breach(`spoke on the channel ${JSON.stringify(channel.slice(0, 60))}`);
+      breach(`used the unknown channel ${JSON.stringify(channel.slice(0, 60))}`);
   };
   contents.on('ipc-message', elsewhere);
   contents.on('ipc-message-sync', elsewhere);
@@ -61,12 +61,12 @@ export function openDoor(contents: WebContents, { breach, flood }: Doorman): Doo
       const listener = (event: IpcMainEvent, ...given: unknown[]) => {
         if (!spend()) return;
         if (!isTrusted(event, contents)) {
-          breach(`got ${channel} from a stranger`);
+          breach(`sent ${channel} from an untrusted frame`);
           return;
         }
         const parsed = args.safeParse(given);
         if (parsed.success) handler(parsed.data);
-        else breach(`got ${channel} with a wrong shape`);
+        else breach(`sent ${channel} with an invalid payload`);
       };
       known.add(channel);
       contents.ipc.on(channel, listener);

@@ -61,7 +61,7 @@ it('rubbish is dropped with one line, which tells nothing of it', async () => {
   const page = await showsConsole(app);
   const rubbish = `printraft://leave/${INVITATION}?now`;
   await hand(data, rubbish);
-  const line = `A link of ${rubbish.length} characters was dropped`;
+  const line = `Ignored an unrecognised link of ${rubbish.length} characters`;
   await until('the line', () => Promise.resolve(app.stderr.includes(line)));
   expect(await page.evaluate(() => location.hash)).toBe('');
   const log = await until('the line in the log', async () => {

@@ -46,7 +46,7 @@ describe('an app whose disk hangs', () => {
     disk.hang();
     app.signal('SIGTERM');
     expect(await app.ended).toEqual({ code: null, signal: 'SIGKILL' });
-    expect(app.stderr).toContain('The disk does not answer');
+    expect(app.stderr).toContain('The disk is not responding');
 
     await printerOf(await showsConsole((await startSolo(data)).app), 'P-1').waitFor();
   });
@@ -58,7 +58,7 @@ describe('an app whose disk hangs', () => {
     await makeHang(join(data, 'desktop', 'logs', 'printraft.log'));
     await closeWindow(app);
     await inMain(app, `${WINDOW}.webContents.forcefullyCrashRenderer()`);
-    await app.said(/The window's page ended/);
+    await app.said(/The renderer process exited/);
     await untilAdded(url, 'P-1');
   });
 });

@@ -61,7 +61,7 @@ describe('a page that crashes', () => {
 describe('a page that gets lost while it loads', () => {
   it('is loaded anew, and the app is ready then', async () => {
     const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${STUCK_LOAD}` });
-    await app.said(/did not load; it is loaded anew/);
+    await app.said(/failed to load; reloading/);
     await showsConsole(app);
   });
 });
@@ -79,7 +79,7 @@ describe('a page that hangs', () => {
       void webContents.executeJavaScript('console.log("from here on"); for (;;);');
     })`;
     await inMain(app, hangs);
-    await app.said(/does not answer; it is loaded anew/);
+    await app.said(/is not responding; reloading/);
     await showsConsole(app);
   });
 });

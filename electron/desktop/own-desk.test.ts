@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { USUAL_SETTINGS } from '../../shared/contract/desktop.ts';
 import { createWords, ENGLISH } from '../../shared/words/words.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createOwnDesk, SystemSaid } from './own-desk.ts';
 
 const full = Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
@@ -18,7 +19,7 @@ function desk(words = ENGLISH, now = () => 0) {
     login: { look: () => Promise.resolve({ on: true, fixed: false, sentence: null }), set: does.set },
     languages: () => ['de-AT'],
     words: () => words,
-    ...{ about, copyDiagnosis: does.copyDiagnosis, openLogs: does.openLogs, log: () => undefined, now },
+    ...{ about, copyDiagnosis: does.copyDiagnosis, openLogs: does.openLogs, log: testLogger(), now },
   });
   return { ask, ...does };
 }

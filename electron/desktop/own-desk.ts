@@ -1,6 +1,7 @@
 /** Answers what the window asks about its own app: what is set on this computer, and what is told of it. */
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import type { Words } from '../../shared/words/words.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Login } from './login/login.ts';
 import type { Settings } from './settings/settings.ts';
 import { fileTrouble } from '../file-trouble.ts';
@@ -16,7 +17,7 @@ export type OwnDeskOptions = Readonly<{
   copyDiagnosis: () => Promise<void>;
   /** Shows the folder of the logs. */
   openLogs: () => Promise<void>;
-  log: (sentence: string) => void;
+  log: Logger;
   /** Milliseconds of a clock that never goes back. */
   now?: () => number;
 }>;
@@ -62,7 +63,7 @@ export function createOwnDesk(options: OwnDeskOptions): (asked: DesktopParams) =
       await work();
       return null;
     } catch (cause) {
-      log(`A setting or a button of the window failed (${what}): ${String(cause)}`);
+      log.warn({ err: cause }, `Desktop request failed (${what}).`);
       const why =
         cause instanceof SystemSaid
           ? cause.message

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import type { Words } from '../../shared/words/words.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { notifierKit, trayKit } from './kits.ts';
 import { followNotices } from './notices/follow.ts';
@@ -24,7 +25,7 @@ export type PresenceOptions = Readonly<{
   settings: Pick<Settings, 'now'>;
   /** What is told is told in this language. */
   speaker: Speaker;
-  log: (sentence: string) => void;
+  log: Logger;
 }>;
 
 export type Presence = Readonly<{

@@ -1,6 +1,7 @@
 /** How the app ends: in good order where that takes a moment, and all the same where it does not. */
 import { app } from 'electron';
 import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from '../disk-wait.ts';
+import type { Logger } from '../logging/logger.ts';
 
 /** How long the workstation may take to stop, unless it is the disk that it waits for. */
 const STOP_MS = 2_500;
@@ -18,7 +19,7 @@ export type QuitSteps = Readonly<{
   closeWindow: () => Promise<void>;
   /** Resolves when nothing of the workstation runs any more. */
   stop: () => Promise<void>;
-  log: (sentence: string) => void;
+  log: Logger;
 }>;
 
 /** From now on a signal quits the app, and quitting takes these steps. */

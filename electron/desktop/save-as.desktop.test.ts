@@ -166,7 +166,7 @@ describe('a page in somebody else’s hands', () => {
   it('has the user asked no more than ten times in a minute', async () => {
     await hand(null);
     for (let n = 0; n < 20; n += 1) await send({ what: 'printers' });
-    await victim.tells('asked to save files that nobody wants');
+    await victim.tells('requested unsolicited file saves');
     expect((await asked()).length).toBeLessThanOrEqual(10);
   });
 });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../shared/words/words.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSaveAs } from './save-as.ts';
 
 let folder = '';
@@ -25,7 +26,7 @@ const saveAs = () =>
     ask,
     isShown: () => shown,
     breach,
-    log: () => undefined,
+    log: testLogger(),
     now: () => now,
   });
 const file = (...parts: string[]) => ({ name: 'printers.csv', parts });

@@ -5,6 +5,7 @@
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import type { Saved } from '../../shared/contract/files.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { FileToSave, Saver } from '../viewer/files.ts';
 import { gathered } from '../viewer/slices.ts';
 import { openBeside } from '../write-beside.ts';
@@ -22,7 +23,7 @@ export type SaveAsOptions = Readonly<{
   isShown: () => boolean;
   /** A page that asks as nobody would. */
   breach: (what: string) => void;
-  log: (sentence: string, detail?: unknown) => void;
+  log: Logger;
   /** Milliseconds of a clock that never goes back. */
   now?: () => number;
 }>;
@@ -43,7 +44,7 @@ export function createSaveAs(options: SaveAsOptions): Saver {
     const { t } = words();
     if (busy) return failed(t('desktop.notSaved.busy'));
     if (!isShown() || asked.length >= PER_MINUTE) {
-      breach('asked to save files that nobody wants');
+      breach('requested unsolicited file saves');
       return failed(t('desktop.notSaved.tooOften'));
     }
     asked.push(now());
@@ -52,7 +53,7 @@ export function createSaveAs(options: SaveAsOptions): Saver {
       const place = await ask(file.name);
       return place === null ? { outcome: 'dismissed' } : await write(words(), file, place);
     } catch (cause) {
-      log('A file was not saved.', cause);
+      log.warn({ err: cause }, 'Could not save a file.');
       return failed(
         t('desktop.notSaved.because', { why: fileTrouble({ t }, cause) ?? t('desktop.why.fault') }),
       );

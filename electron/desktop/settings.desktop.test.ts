@@ -102,7 +102,7 @@ describe('what was set', () => {
     // The screen is in the address, which a reload keeps.
     await again.reload();
     await again.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
-    expect(app.stderr).not.toContain('which it may not');
+    expect(app.stderr).not.toContain('Policy violation');
   });
 });
 

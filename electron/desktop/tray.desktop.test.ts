@@ -135,7 +135,7 @@ describe('where no panel shows icons', () => {
 
     const second = runApp({ args: ['--data', data] });
     expect(await second.ended).toEqual({ code: 0, signal: null });
-    expect(second.stderr).toContain('PrintRaft is open already; its window is shown.');
+    expect(second.stderr).toContain('PrintRaft is already running; showing its window.');
     await untilShown(app, true);
     expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
   });

@@ -6,8 +6,8 @@ import { CHANNELS } from '../../shared/contract/bridge.ts';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 import type { Push } from '../../shared/contract/protocol.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Saver } from '../viewer/files.ts';
-import type { Log } from '../viewer/log.ts';
 import { createTextViewer } from '../viewer/text.ts';
 import type { TextViewer } from '../viewer/text.ts';
 import type { Workstation } from '../workstation-interface.ts';
@@ -29,7 +29,7 @@ export type ViewerOptions = Readonly<{
   save: Saver;
   /** Answers what the page asks about the app. Never rejects. */
   desktop: (asked: DesktopParams) => Promise<DesktopTold>;
-  log: Log;
+  log: Logger;
 }> &
   Doorman;
 
@@ -161,7 +161,7 @@ function serve(contents: WebContents, session: string, options: ViewerOptions): 
       else if (waiting.length < MAX_WAITING) waiting.push(text);
     },
     taken(total) {
-      if (!flow.taken(total)) breach('claims to have taken what it was not sent');
+      if (!flow.taken(total)) breach('acknowledged data that was never sent');
     },
     end,
   };

@@ -1,6 +1,7 @@
 /** The app's one window: made once, hidden rather than closed, kept where it was. */
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Words } from '../../shared/words/words.ts';
+import type { Logger } from '../logging/logger.ts';
 import { askForPlace } from './ask-for-place.ts';
 import { createCrashes } from './crashes.ts';
 import { CONSOLE_URL } from './origin.ts';
@@ -19,7 +20,7 @@ export type WindowOptions = Readonly<{
   /** In which language it asks its user. */
   words: () => Words;
   breach: Breach;
-  log: (sentence: string) => void;
+  log: Logger;
   /** The user chose a way out on the page of troubles. */
   chose: (way: WayOut) => void;
   /** The page cannot be kept alive. */
@@ -106,7 +107,7 @@ export function openWindow(options: WindowOptions): AppWindow {
       options.gaveUp();
       return;
     }
-    options.log("The window's page did not load; it is loaded anew.");
+    options.log.warn('The renderer failed to load; reloading.');
     const there = new Promise<void>((resolve) => webContents.once('did-finish-load', () => resolve()));
     // Where there is a process, its end has the page loaded anew.
     if (webContents.getOSProcessId() !== 0) webContents.forcefullyCrashRenderer();
@@ -138,7 +139,7 @@ export function openWindow(options: WindowOptions): AppWindow {
   const isWorthAnotherTry = createCrashes(() => performance.now());
   webContents.on('render-process-gone', (_event, { reason }) => {
     if (reason === 'clean-exit' || options.isQuitting()) return;
-    options.log(`The window's page ended (${reason}).`);
+    options.log.error(`The renderer process exited (${reason}).`);
     if (isWorthAnotherTry()) void load(wanted);
     // The page of troubles has no script that could end it: what does would do so again and again.
     else if (wanted !== TROUBLE_URL) options.gaveUp();
@@ -149,7 +150,7 @@ export function openWindow(options: WindowOptions): AppWindow {
   webContents.on('unresponsive', () => {
     isNotHung();
     hung = setTimeout(() => {
-      options.log("The window's page does not answer; it is loaded anew.");
+      options.log.warn('The renderer is not responding; reloading.');
       webContents.forcefullyCrashRenderer();
     }, HUNG_MS);
   });

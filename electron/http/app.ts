@@ -6,7 +6,7 @@ import Fastify from 'fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { validatorCompiler } from 'fastify-type-provider-zod';
 import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
-import type { Log } from '../viewer/log.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { validationError, validationFailure } from './plugins/validation.ts';
 import {
@@ -37,7 +37,7 @@ const V2 = '/api/v2/';
 /** An app without routes. @param tls makes it speak HTTPS. */
 export function createApp(
   workstation: Workstation,
-  log: Log,
+  log: Logger,
   tls: ServerOptions | null = null,
 ): FastifyInstance {
   const fail = (error: unknown, request: FastifyRequest, reply: FastifyReply) => {

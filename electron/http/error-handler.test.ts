@@ -1,13 +1,15 @@
 import { PassThrough } from 'node:stream';
 import { finished } from 'node:stream/promises';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { refusedFor } from './error-handler.ts';
 
 it('the log is told of what failed here, and not of somebody who hung up', async () => {
-  const log = vi.fn();
+  const logged: string[] = [];
+  const log = testLogger(logged);
   const hungUp = await finished(new PassThrough().destroy()).catch((cause: unknown) => cause);
   refusedFor(hungUp, false, () => true, log);
-  expect(log).not.toHaveBeenCalled();
+  expect(logged).toEqual([]);
   expect(refusedFor(new TypeError('a fault'), false, () => true, log).status).toBe(500);
-  expect(log).toHaveBeenCalledOnce();
+  expect(logged).toHaveLength(1);
 });

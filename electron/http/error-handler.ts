@@ -1,6 +1,6 @@
 /** Everything that can go wrong with a call, as status, headers and one sentence. */
+import type { Logger } from '../logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
-import type { Log } from '../viewer/log.ts';
 import { Refused } from './errors.ts';
 
 /** Words for what Fastify refuses by itself. */
@@ -18,7 +18,7 @@ const FASTIFY_WORDS: Readonly<Record<string, string>> = {
  * Turns an error into a refusal. Through the proxy, `hasLeader` decides between the original's
  * "No leader found" and an honest 503.
  */
-export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Log): Refused {
+export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Logger): Refused {
   if (error instanceof Refused) return error;
   if (error instanceof Unavailable) {
     if (proxied && !hasLeader()) return new Refused(404, `No leader found: ${error.message}`);
@@ -37,7 +37,7 @@ export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => bo
       FASTIFY_WORDS[code] ?? (error instanceof Error ? error.message : 'Bad request'),
     );
   }
-  log('A call failed.', error);
+  log.error({ err: error }, 'HTTP request failed.');
   return new Refused(500, 'Internal server error');
 }
 

@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { call, forge, serveSolo } from '../testing/http.ts';
 import { createSolo } from '../testing/solo.ts';
 import { UNREAD_MS } from './responses.ts';
@@ -25,7 +26,7 @@ const start = (host: string, port: number) =>
     consoleDirectory: null,
     build: 'test',
     imports: createRoom(),
-    log: () => undefined,
+    log: testLogger(),
   });
 const serve = async (directory: string | null) => {
   const served = await serveSolo(directory);

@@ -2,8 +2,8 @@
 import type { IncomingMessage } from 'node:http';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import type { Log } from '../viewer/log.ts';
 import { closerOf, createApp, MAX_CONNECTIONS, portOf } from './app.ts';
 import { registerConsole } from './plugins/static-files.ts';
 import { type DeviceDesk, registerDevices } from './v2/devices.ts';
@@ -43,7 +43,7 @@ export type HttpOptions = Readonly<{
   imports: Room;
   /** What Prometheus reads at `/metrics`; undefined: nothing there. */
   metrics?: () => Promise<string>;
-  log: Log;
+  log: Logger;
 }>;
 
 export type Http = Readonly<{

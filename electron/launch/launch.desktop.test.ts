@@ -49,7 +49,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
 
     const second = start(electron, ['--data', data]);
     expect(await second.ended).toEqual({ code: 0, signal: null });
-    expect(second.stderr).toContain('PrintRaft is open already; its window is shown.\n');
+    expect(second.stderr).toContain('PrintRaft is already running; showing its window.\n');
     expect(second.stdout + second.stderr).not.toMatch(/without a window|window is open/);
     await until('the window', () => isShown(first));
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });

@@ -19,8 +19,8 @@ it.each([
 it.each([
   '[1125/205339.837838:FATAL:electron_main_delegate.cc(287)] Running as root without --no-sandbox is not supported.',
   'printraft: /data is in use by another PrintRaft (process 12).',
-  'PrintRaft is open already; its window is shown.',
-  "The window's page ended (crashed).",
+  'PrintRaft is already running; showing its window.',
+  'The renderer process exited (crashed).',
   '/e/electron: error while loading shared libraries: libgtk-3.so.0: cannot open shared object file',
   'DevTools listening on ws://127.0.0.1:1/devtools/browser/x',
   '[ERROR] of somebody else',

@@ -91,7 +91,7 @@ class Conversation implements ConnectionHandlers {
     this.#from = plainHost(socket.remoteAddress);
     this.#source =
       dialled === null
-        ? `a connection from ${this.#from === '' ? 'nowhere' : this.#from}`
+        ? `a connection from ${this.#from === '' ? 'an unknown address' : this.#from}`
         : `${dialled.peer} at ${formatAddress(dialled.address)}`;
     this.#connection = new Connection(socket, this.#direction, own.limits, this);
     own.held.add(this.#connection, this.#direction);
@@ -105,13 +105,13 @@ class Conversation implements ConnectionHandlers {
     const { alpnProtocol } = this.#socket;
     if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitNewcomer();
     if (this.#lane() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
-      drops.count('other protocol', source, `Closed ${source}: it does not speak PrintRaft.`);
+      drops.count('other protocol', source, `Closed ${source}: unknown protocol.`);
       return false;
     }
     const shown = peerCertificate(this.#socket);
     if (shown === null) {
-      drops.count('no certificate', source, `Refused ${source}: it shows no certificate.`);
-      this.#own.refuse(this.#connection, 'refused', 'it shows no certificate');
+      drops.count('no certificate', source, `Refused ${source}: no certificate.`);
+      this.#own.refuse(this.#connection, 'refused', 'no certificate');
       return true;
     }
     this.#certificate = shown;
@@ -173,7 +173,11 @@ class Conversation implements ConnectionHandlers {
 
   #exceeded(): void {
     const source = this.#source;
-    this.#own.drops.count('too much from a stranger', source, `Closed ${source}: it sends too much.`);
+    this.#own.drops.count(
+      'too much from a stranger',
+      source,
+      `Closed ${source}: too much data before authentication.`,
+    );
     this.#connection.close();
   }
 

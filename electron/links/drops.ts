@@ -1,4 +1,5 @@
 /** What was dropped or refused: counted by reason, and told once per source and reason. */
+import type { Logger } from '../logging/logger.ts';
 import type { DropCounts, RefusalCode } from './types.ts';
 
 export type DropReason =
@@ -42,9 +43,9 @@ const MAX_SOURCE = 80;
 export class Drops {
   readonly #counts = new Map<DropReason, number>();
   readonly #told = new Set<string>();
-  readonly #log: (sentence: string) => void;
+  readonly #log: Logger | undefined;
 
-  constructor(log: (sentence: string) => void) {
+  constructor(log?: Logger) {
     this.#log = log;
   }
 
@@ -55,8 +56,8 @@ export class Drops {
     const key = `${reason} ${source.slice(0, MAX_SOURCE)}`;
     if (this.#told.has(key)) return;
     this.#told.add(key);
-    const last = this.#told.size === MAX_TOLD ? ' Further refusals are only counted.' : '';
-    this.#log(`${sentence}${last}`);
+    const last = this.#told.size === MAX_TOLD ? ' Further drops are counted but not logged.' : '';
+    this.#log?.warn(`${sentence}${last}`);
   }
 
   counts(): DropCounts {

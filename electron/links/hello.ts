@@ -72,10 +72,10 @@ export type HelloContext = Readonly<{
 /** Judges the first frame of a connection: what it says, and whether the certificate bears it out. */
 export function checkHello(value: unknown, context: HelloContext): HelloResult {
   const preface = Preface.safeParse(value);
-  if (!preface.success) return refuse('not printraft', '', 'it does not speak the PrintRaft protocol');
+  if (!preface.success) return refuse('not printraft', '', 'unknown protocol');
   const { version } = preface.data;
   if (version !== VERSION) {
-    const sentence = `it speaks version ${version} of the protocol, this one ${VERSION}`;
+    const sentence = `protocol version ${version}, expected ${VERSION}`;
     return refuse('other version', '', sentence, 'update');
   }
   const frame = Frame.safeParse(value);
@@ -87,24 +87,24 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
   if (hello.clusterId !== self.clusterId)
     return refuse('other shop', node, 'it belongs to another shop', 'otherShop');
   if (hello.epoch !== self.epoch) {
-    const sentence = `it is at epoch ${hello.epoch} of the shop, this one at ${self.epoch}`;
+    const sentence = `cluster epoch ${hello.epoch}, expected ${self.epoch}`;
     return refuse('other epoch', node, sentence, 'otherShop');
   }
   const verdict = judge(certificate, chain, hello);
   if (!verdict.ok) return refuse(`refused: ${verdict.code}`, node, verdict.sentence, verdict.code);
   if (verdict.node !== node)
-    return refuse('unknown node', node, `its certificate is that of ${quoted(verdict.node)}`);
+    return refuse('unknown node', node, `its certificate belongs to ${quoted(verdict.node)}`);
   if (node === self.node) {
     // An address that was thought to be another's may be this computer's own: that is no copy.
     const { counter, nonce } = hello.boot;
     const isThis = counter === self.boot.counter && nonce === self.boot.nonce;
-    if (isThis)
-      return refuse('own id', node, 'it is this very workstation, at an address that another has too');
+    if (isThis) return refuse('own id', node, 'the address leads back to this node');
     return refuse('own id', node, "it uses this node's own id", 'copy');
   }
-  if (to !== self.node) return refuse('not addressed to this node', node, `it looked for ${quoted(to)}`);
+  if (to !== self.node)
+    return refuse('not addressed to this node', node, `it was trying to reach ${quoted(to)}`);
   if (expected !== null && node !== expected)
-    return refuse('unknown node', node, `${quoted(node)} is not the node that belongs there`);
+    return refuse('unknown node', node, `${quoted(node)} is not the expected node`);
   return { ok: true, hello };
 }
 

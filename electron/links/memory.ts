@@ -93,7 +93,7 @@ class MemoryLinks<M> implements Links<M> {
   readonly self: Hello;
   readonly #network: Network<M>;
   readonly #ways = new Map<NodeId, Way<M>>();
-  readonly #drops = new Drops(() => undefined);
+  readonly #drops = new Drops();
   #events: LinkEvents<M> | null = null;
 
   constructor(self: Hello, network: Network<M>) {

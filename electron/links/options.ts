@@ -1,4 +1,5 @@
 /** How links over TLS are set up. */
+import type { Logger } from '../logging/logger.ts';
 import type { Ration } from '../rations/token-buckets.ts';
 import type { OnJoin } from './joins.ts';
 import type { Address, Hello, Judge, LinkIdentity, Peer } from './types.ts';
@@ -47,5 +48,5 @@ export type TlsLinksOptions<M> = Readonly<{
   /** Ms of the event loop for each of those other hosts. */
   strangers?: Ration;
   random?: () => number;
-  log?: (sentence: string) => void;
+  log?: Logger;
 }>;

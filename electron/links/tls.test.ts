@@ -6,6 +6,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { LinkAddressError, LinkListenError } from './address.ts';
 import { encodeFrame } from './frames.ts';
 import { helloFrame, MAX_HELLO_BYTES } from './hello.ts';
@@ -106,7 +107,7 @@ describe('a node that listens over TLS', () => {
     log = [];
     // It knows "b", which has an address where nobody listens.
     const options = {
-      log: (sentence: string) => log.push(sentence),
+      log: testLogger(log),
       peers: () => [{ id: 'b', addresses: [net.addresses.get('b') ?? { host: '127.0.0.1', port: 1 }] }],
       // Seventy handshakes at once, or 200 MB, may take a busy machine a while.
       timing: { hello: 5_000, ping: 2_000 },
@@ -216,7 +217,7 @@ describe('a node that listens over TLS', () => {
     for (let n = 0; n < 300; n++) await (await stranger()).hello(`z\n${n}`, 'a').closed;
     expect(node.links.drops()['unknown node']).toBe(300);
     expect(log).toHaveLength(256);
-    expect(log.at(-1)).toContain('Further refusals are only counted.');
+    expect(log.at(-1)).toContain('Further drops are counted but not logged.');
     expect(log.filter((sentence) => sentence.includes('\n'))).toEqual([]);
   });
 

@@ -85,7 +85,7 @@ class SecureLinks<M> implements TlsLinks<M> {
     this.#credentials = credentialsOf(options.identity);
     this.#port = options.listen.port;
     this.#timing = { ...defaultTiming, ...options.timing };
-    this.#drops = new Drops(options.log ?? (() => undefined));
+    this.#drops = new Drops(options.log);
     this.#peers = new PeerTable(options.self().node);
     this.#dialer = new Dialer({
       peers: options.peers,
@@ -147,7 +147,7 @@ class SecureLinks<M> implements TlsLinks<M> {
       this.#server.listen({ ...listen, exclusive: true }, resolve);
     });
     this.#server.removeAllListeners('error');
-    this.#server.on('error', (cause) => log?.(`Accepting connections failed: ${cause.message}.`));
+    this.#server.on('error', (cause) => log?.error({ err: cause }, 'Could not accept a peer connection.'));
     const bound = this.#server.address();
     if (bound !== null && typeof bound === 'object') this.#port = bound.port;
     if (!this.#stopped()) {
@@ -169,20 +169,20 @@ class SecureLinks<M> implements TlsLinks<M> {
       frame = this.#frames.encode(message);
     } catch (cause) {
       const why = messageOf(cause);
-      this.#drops.count('not encodable', to, `A message to ${to} cannot be encoded: ${why}.`);
+      this.#drops.count('not encodable', to, `Could not encode a message to ${to}: ${why}.`);
       return;
     }
     const size = frame.length - HEADER_BYTES;
     const { maxFrameBytes } = this.#own.limits;
     if (size > maxFrameBytes) {
-      const told = `A message of ${size} bytes to ${to} was dropped: ${maxFrameBytes} are allowed.`;
+      const told = `Dropped a ${size}-byte message to ${to}: the limit is ${maxFrameBytes} bytes.`;
       this.#drops.count('message too large', to, told);
       return;
     }
     // What is large is sent again where no answer comes; on a slow line that must not pile up.
     const isFull = lane === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
     if (isFull || !connection.send(frame)) {
-      this.#drops.count('backlog full', to, `${to} takes messages too slowly; some were dropped.`);
+      this.#drops.count('backlog full', to, `Dropped messages to ${to}: its send queue is full.`);
     }
   }
 
@@ -199,7 +199,7 @@ class SecureLinks<M> implements TlsLinks<M> {
   }
 
   disconnect(peer: NodeId, code: RefusalCode): void {
-    const sentence = `${quoted(this.#options.self().node)} speaks with it no more`;
+    const sentence = `${quoted(this.#options.self().node)} no longer accepts this peer`;
     for (const connection of this.#bulk.of(peer)) connection.close();
     for (const connection of this.#peers.of(peer)) this.#refuse(connection, code, sentence);
   }
@@ -270,7 +270,7 @@ class SecureLinks<M> implements TlsLinks<M> {
       this.#drops.count(
         'too many without hello',
         from,
-        `More than ${MAX_GREETING} connections were open without having introduced themselves.`,
+        `More than ${MAX_GREETING} connections were waiting to authenticate.`,
       );
     }
     const { lanes, door } = this.#own;
@@ -304,7 +304,7 @@ class SecureLinks<M> implements TlsLinks<M> {
   #message(from: NodeId, value: unknown): void {
     const message = this.#decode(value);
     if (message === null) {
-      this.#drops.count('malformed message', from, `${from} sent a message that this version cannot read.`);
+      this.#drops.count('malformed message', from, `${from} sent a malformed message.`);
     } else this.#events?.message(from, message);
   }
 

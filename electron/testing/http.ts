@@ -2,6 +2,7 @@
 import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../http/server.ts';
 import type { Http } from '../http/server.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createRoom } from '../http/concurrency-limit.ts';
 import { createSolo } from './solo.ts';
 import type { Solo } from './solo.ts';
@@ -21,7 +22,7 @@ export async function serveSolo(
     consoleDirectory,
     build: 'test',
     imports,
-    log: (message, detail) => logged.push(`${message} ${String(detail)}`),
+    log: testLogger(logged),
   });
   const { port } = http.address;
   return { solo, http, url: `http://127.0.0.1:${port}`, port, logged };

@@ -5,6 +5,7 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { type Devices, openDevices } from '../http/lan/devices.ts';
 import { type LanCertificate, ownCertificate } from '../http/lan/certificate.ts';
 import { type Lan, type LanOptions, startLan } from '../http/lan/server.ts';
@@ -27,7 +28,7 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<Serve
   const directory = await mkdtemp(join(tmpdir(), 'printraft-lan-'));
   const solo = createSolo();
   const logged: string[] = [];
-  const log = (message: string, detail?: unknown) => void logged.push(`${message} ${String(detail)}`);
+  const log = testLogger(logged);
   const devices = await openDevices(directory, log);
   const made: LanCertificate = await ownCertificate(directory)({ addresses: [], names: ['cnc-pc.local'] });
   const lan = await startLan({

@@ -8,6 +8,7 @@ import { startHttp } from '../http/server.ts';
 import { createRoom } from '../http/concurrency-limit.ts';
 import { Mode } from '../../shared/contract/health.ts';
 import { sampleShop } from '../../shared/domain/sample.ts';
+import { createLogger, writeToStderr } from '../logging/logger.ts';
 import { createSolo } from './solo.ts';
 
 const solo = createSolo();
@@ -22,7 +23,7 @@ const { address } = await startHttp({
   consoleDirectory: fileURLToPath(new URL('../../dist/renderer', import.meta.url)),
   build: 'solo',
   imports: createRoom(),
-  log: (message, detail) => console.error(message, detail),
+  log: createLogger([writeToStderr]),
 });
 console.log(`http://${address.host}:${address.port}`);
 

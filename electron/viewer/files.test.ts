@@ -5,6 +5,7 @@ import { MAX_FILE_BYTES, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../sha
 import { partsOf } from '../../shared/contract/long-text.ts';
 import { PROTOCOL_VERSION, type RequestName, type Results } from '../../shared/contract/protocol.ts';
 import { noPlan } from '../../shared/transfer/file.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSolo } from '../testing/solo.ts';
 import type { Solo } from '../testing/solo.ts';
 import type { Saver } from './files.ts';
@@ -14,7 +15,7 @@ import { createTextViewer } from './text.ts';
 type Told<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
 
 /** A screen's end of the line. */
-function open(solo: Solo, save?: Saver, log: (message: string) => void = () => undefined) {
+function open(solo: Solo, save?: Saver, log = testLogger()) {
   const told: string[] = [];
   const viewer = createTextViewer(
     solo,
@@ -161,8 +162,8 @@ describe('the door', () => {
     expect(answers.map(({ error }) => error?.code)).toEqual([undefined, undefined, 'unavailable']);
     expect(await plan(PRINTERS)).toMatchObject({ kind: 'printers' });
 
-    const logged: unknown[] = [];
-    const left = open(solo, undefined, (message) => logged.push(message));
+    const logged: string[] = [];
+    const left = open(solo, undefined, testLogger(logged));
     const before = left.told.length;
     void left.ask('plan', { kind: null, file: base64(PRINTERS) });
     left.viewer.close();

@@ -1,9 +1,9 @@
 /** The state and everything that changes after it, as a stream of pushes to one viewer. */
+import type { Logger } from '../logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '../../shared/contract/protocol.ts';
 import { TABLES } from '../../shared/domain/model.ts';
 import type { Change, Shop } from '../../shared/domain/model.ts';
-import type { Log } from './log.ts';
 import { ownTurn } from './turns.ts';
 
 /** The outgoing side of a client connection, with back-pressure. */
@@ -38,7 +38,7 @@ export type Subscription = Readonly<{
  * A stream begins only when the one before it has let go of its state, and all that are asked for meanwhile are one: however often a
  * viewer subscribes, it holds one copy of the state, and waits for one turn.
  */
-export function createSubscription(workstation: Workstation, port: StreamPort, log: Log): Subscription {
+export function createSubscription(workstation: Workstation, port: StreamPort, log: Logger): Subscription {
   let stream: Stream | null = null;
   let next: 'none' | 'wanted' | 'unwanted' = 'none';
   const begin = async () => {
@@ -67,7 +67,7 @@ type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
  * The state at one index in slices, then changes and health, until it is stopped, the viewer falls behind, or the state is
  * replaced (both end with `reset`).
  */
-function streamShop(workstation: Workstation, port: StreamPort, log: Log): Stream {
+function streamShop(workstation: Workstation, port: StreamPort, log: Logger): Stream {
   let live = true;
   let following = false;
   let kept: ChangeBatch[] = [];
@@ -121,7 +121,7 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Log): Strea
   };
   const sent = run().catch((error: unknown) => {
     stop();
-    log('The stream to a viewer failed.', error);
+    log.error({ err: error }, 'Could not stream updates to a client.');
   });
   return { stop, sent };
 }

@@ -3,8 +3,8 @@ import { hasTooManyValues } from '../../shared/contract/json-bounds.ts';
 import { longestOf, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 import { createGatherer } from '../../shared/contract/long-text.ts';
 import { Envelope } from '../../shared/contract/protocol.ts';
+import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
-import type { Log } from './log.ts';
 import { createViewer, NO_ID } from './viewer.ts';
 import type { ViewerPort } from './viewer.ts';
 
@@ -23,7 +23,7 @@ export function createTextViewer(
   workstation: Workstation,
   build: string,
   port: TextPort,
-  log: Log,
+  log: Logger,
 ): TextViewer {
   const viewer = createViewer(
     workstation,

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createSolo } from '../testing/solo.ts';
 import type { Solo } from '../testing/solo.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
@@ -29,7 +30,7 @@ function open(solo: Solo) {
       unsent: () => unsent,
       drained: () => new Promise((resolve) => draining.push(resolve)),
     },
-    () => undefined,
+    testLogger(),
   );
   const pushes = () => messages.filter((message): message is Push => 'push' in message);
   return {

@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import { CommandSchema } from '../../shared/domain/commands.ts';
+import type { Logger } from '../logging/logger.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import { Envelope, PROTOCOL_VERSION, Requests } from '../../shared/contract/protocol.ts';
@@ -15,7 +16,6 @@ import { abridged } from './abridged.ts';
 import { describe } from './describe.ts';
 import { failureOf } from './failures.ts';
 import { fileOf, planOf, type Saver } from './files.ts';
-import type { Log } from './log.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
@@ -55,7 +55,7 @@ const BoundedRequests = {
 export const NO_ID = -1;
 
 /** Opens a session; `build` names the program, so that a console of another build reloads. */
-export function createViewer(workstation: Workstation, build: string, port: ViewerPort, log: Log): Viewer {
+export function createViewer(workstation: Workstation, build: string, port: ViewerPort, log: Logger): Viewer {
   let closed = false;
   let greeted = false;
   let pending = 0;
@@ -85,7 +85,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
       succeed(id, await work());
     } catch (error) {
       const failure = failureOf(error);
-      if (failure.code === 'internal') log('A command of a console failed.', error);
+      if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
       fail(id, failure.code, failure.message);
     } finally {
       pending -= 1;
@@ -183,7 +183,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
       try {
         read(message);
       } catch (error) {
-        log('A request of a console could not be read.', error);
+        log.error({ err: error }, 'Could not read a client request.');
         fail(idOf(message), 'internal', failureOf(error).message);
       }
     },

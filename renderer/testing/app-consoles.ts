@@ -16,7 +16,7 @@ type Watched = { readonly app: RunningApp; readonly number: number; told: number
 /** The app's own files, and nothing of any network. */
 const mayAsk = ({ protocol }: URL) => protocol === 'app:';
 /** What the main process says of a page that tried what it may not: see electron/desktop/breaches.ts. */
-const BREACH = /^.*which it may not.*$/gm;
+const BREACH = /^.*Policy violation.*$/gm;
 
 /** @param appOf the app of the workstation of a number, as it runs now */
 export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { followLinks } from './follow-links.ts';
 
 const LINK = 'printraft://join/PR1-0K3ZQ-7XW2M';
@@ -9,7 +10,7 @@ function follow(...argv: string[]) {
   const links = followLinks({
     argv,
     show: (address) => shown.push(address),
-    log: (sentence) => said.push(sentence),
+    log: testLogger(said),
   });
   return { links, shown, said };
 }
@@ -26,5 +27,5 @@ it('the link of this start is shown, and so is that of another', () => {
 it('rubbish is dropped with one short line, in which nothing of it stands', () => {
   const { shown, said } = follow('printraft', `printraft://join/PR1-${'SECRET'.repeat(5_000)}`);
   expect(shown).toEqual([]);
-  expect(said).toEqual(['A link of 30021 characters was dropped: it is none that PrintRaft knows.']);
+  expect(said).toEqual(['Ignored an unrecognised link of 30021 characters.']);
 });

@@ -1,4 +1,5 @@
 /** Takes the links that the system hands over, now and later: each is judged here and shown, never obeyed. */
+import type { Logger } from '../../logging/logger.ts';
 import { linkIn, pageOfLink } from './join-link.ts';
 
 export type LinksOptions = Readonly<{
@@ -6,7 +7,7 @@ export type LinksOptions = Readonly<{
   argv: readonly string[];
   /** Shows that address of the page, in the window, before somebody. */
   show: (address: string) => void;
-  log: (sentence: string) => void;
+  log: Logger;
 }>;
 
 export type Links = Readonly<{
@@ -22,7 +23,7 @@ export function followLinks({ argv, show, log }: LinksOptions): Links {
     const address = pageOfLink(link);
     if (address !== null) show(address);
     // Not a letter of it: it may be an invitation that somebody mistyped.
-    else log(`A link of ${link.length} characters was dropped: it is none that PrintRaft knows.`);
+    else log.warn(`Ignored an unrecognised link of ${link.length} characters.`);
   };
   const take = (given: readonly string[]) => {
     const link = linkIn(given);

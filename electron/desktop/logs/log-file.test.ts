@@ -11,56 +11,57 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-const now = () => new Date('2026-11-28T22:25:24.123Z');
+const record = (message: string) => ({ time: '2026-11-28T22:25:24.123Z', level: 'info', message }) as const;
 const logs = () => join(folder, 'logs');
 const read = (name: string) => readFile(join(logs(), name), 'utf8');
 
 it('each sentence is a line with its time, after those of an earlier start', async () => {
   for (const sentence of ['It began.', 'It went on,\n  and on.']) {
-    const log = createLogFile(logs(), { now });
-    log.write(sentence);
+    const log = createLogFile(logs());
+    log.write(record(sentence));
     await log.written();
   }
   expect(await read('printraft.log')).toBe(
-    '2026-11-28T22:25:24.123Z It began.\n2026-11-28T22:25:24.123Z It went on, · and on.\n',
+    '2026-11-28T22:25:24.123Z INFO It began.\n2026-11-28T22:25:24.123Z INFO It went on, · and on.\n',
   );
 });
 
 it('it never takes more room than a few files of bounded size; the newest lines stay', async () => {
-  const log = createLogFile(logs(), { now, fileBytes: 1_000, files: 3 });
-  for (let n = 0; n < 200; n += 1) log.write(`Line ${n}`);
+  const log = createLogFile(logs(), { fileBytes: 1_000, files: 3 });
+  for (let n = 0; n < 200; n += 1) log.write(record(`Line ${n}`));
   await log.written();
   const names = await readdir(logs());
   expect(names.sort()).toEqual(['printraft.log', 'printraft.log.1', 'printraft.log.2']);
-  for (const name of names) expect((await stat(join(logs(), name))).size).toBeLessThanOrEqual(1_000);
+  // A file is rotated after the line that fills it.
+  for (const name of names) expect((await stat(join(logs(), name))).size).toBeLessThanOrEqual(1_040);
   expect((await log.tail(3)).map((line) => line.split(' ').at(-1))).toEqual(['197', '198', '199']);
-  expect(await log.tail(40)).toHaveLength(40);
+  expect(await log.tail(30)).toHaveLength(30);
 });
 
 it('secrets are not in it, and only its user reads it', async () => {
-  const log = createLogFile(logs(), { now });
+  const log = createLogFile(logs());
   const invitation = `PR1-${Array.from({ length: 12 }, () => '0K3ZQ').join('-')}`;
-  log.write(`Refused: ${invitation}.`);
+  log.write(record(`Refused: ${invitation}.`));
   await log.written();
-  expect(await read('printraft.log')).toBe('2026-11-28T22:25:24.123Z Refused: [invitation].\n');
+  expect(await read('printraft.log')).toBe('2026-11-28T22:25:24.123Z INFO Refused: [invitation].\n');
   expect((await stat(join(logs(), 'printraft.log'))).mode & 0o077).toBe(0);
 });
 
 it('where it cannot be written nothing happens, until it can be', async () => {
   await writeFile(logs(), 'in the way');
-  const log = createLogFile(logs(), { now });
-  log.write('Lost.');
+  const log = createLogFile(logs());
+  log.write(record('Lost.'));
   await log.written();
   expect(await log.tail(5)).toEqual([]);
   await rm(logs());
-  log.write('Kept.');
+  log.write(record('Kept.'));
   await log.written();
   expect(await read('printraft.log')).toMatch(/ Kept\.\n$/);
 });
 
 it('before an end what waits is written at once, and once only', async () => {
-  const log = createLogFile(logs(), { now });
-  log.write('The last.');
+  const log = createLogFile(logs());
+  log.write(record('The last.'));
   log.flush();
   expect(readFileSync(join(logs(), 'printraft.log'), 'utf8')).toMatch(/ The last\.\n$/);
   await log.written();
@@ -68,8 +69,8 @@ it('before an end what waits is written at once, and once only', async () => {
 });
 
 it('of more lines than may wait for the disk the newest stay', async () => {
-  const log = createLogFile(logs(), { now });
-  for (let n = 1; n <= 1_500; n += 1) log.write(`Line ${n}`);
+  const log = createLogFile(logs());
+  for (let n = 1; n <= 1_500; n += 1) log.write(record(`Line ${n}`));
   log.flush();
   await log.written();
   const lines = await log.tail(2_000);

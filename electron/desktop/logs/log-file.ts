@@ -1,92 +1,85 @@
 /**
- * What the app tells, kept in a few files of bounded size for whoever looks into a fault. Never a reason to fail, nor to
- * wait: what cannot be written is not, and a disk that hangs holds nobody but who calls `flush`.
+ * The desktop app's rotating log file. Logging never fails or blocks: lines that cannot be written are dropped, and
+ * only `flush` waits for the disk.
  */
+import { once } from 'node:events';
 import { appendFileSync, mkdirSync } from 'node:fs';
-import { appendFile, mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutSecrets } from './scrub.ts';
+import { finished } from 'node:stream/promises';
+import { createStream } from 'rotating-file-stream';
+import { formatRecord, type LogRecord } from '../../logging/logger.ts';
+import { withoutSecrets } from '../../logging/scrub.ts';
 
 const NAME = 'printraft.log';
-const FILE_BYTES = 1024 * 1024;
-const FILES = 5;
-/** Longer than any sentence of ours. */
-const LINE = 2_000;
-/** Lines that wait for the disk at most; the oldest give way. */
-const MAX_WAITING = 1_000;
+const MAX_MESSAGE_LENGTH = 2_000;
+/** Bounds memory while the disk hangs; the oldest lines are dropped. */
+const MAX_QUEUED_LINES = 1_000;
 const FOLDER = { recursive: true, mode: 0o700 } as const;
 const FILE = { mode: 0o600 } as const;
 
+/** None of these functions throws or rejects. */
 export type LogFile = Readonly<{
-  /** Where its files are. */
   folder: string;
-  /** One line, with the time; secrets are taken out. Never throws. */
-  write: (sentence: string) => void;
-  /** Resolves when no line waits any more. Never rejects. */
+  /** Queues the record as one line, with secrets removed. */
+  write: (record: LogRecord) => void;
+  /** Resolves when the queue has been written. */
   written: () => Promise<void>;
-  /** Writes what waits before it returns: the last line before an end is the one that is wanted. Never throws. */
+  /** Writes the queue synchronously, for use just before the process exits. */
   flush: () => void;
-  /** The last lines, the oldest first. Never rejects. */
+  /** Returns the last lines, oldest first. */
   tail: (lines: number) => Promise<readonly string[]>;
 }>;
 
-export type LogFileOptions = Readonly<{
-  fileBytes?: number;
-  /** That there are at most. */
-  files?: number;
-  now?: () => Date;
-}>;
-
-/** Nothing is made before the first line is written. */
-export function createLogFile(folder: string, options: LogFileOptions = {}): LogFile {
-  const { fileBytes = FILE_BYTES, files = FILES, now = () => new Date() } = options;
-  const file = (age: number) => join(folder, age === 0 ? NAME : `${NAME}.${age}`);
-  const waiting: string[] = [];
+/**
+ * Creates nothing on disk until the first line. A file is rotated once it reaches `fileBytes`; `files` (at least 2)
+ * includes the current one.
+ */
+export function createLogFile(folder: string, { fileBytes = 1024 * 1024, files = 5 } = {}): LogFile {
+  // Lines wait here, not in the stream's buffer, where `flush` could not reach them.
+  const queue: string[] = [];
   let writing: Promise<void> | null = null;
 
-  const makeRoom = async (bytes: number) => {
+  // A stream is unusable after an error such as a full disk, so each burst of lines gets a new one.
+  const writeBurst = async () => {
     await mkdir(folder, FOLDER);
-    const size = (await stat(file(0)).catch(() => null))?.size ?? 0;
-    if (size === 0 || size + bytes <= fileBytes) return;
-    await rm(file(files - 1), { force: true });
-    // There may be none of that age yet.
-    for (let age = files - 2; age >= 0; age -= 1) await rename(file(age), file(age + 1)).catch(ignore);
+    const stream = createStream(NAME, { path: folder, size: `${fileBytes}B`, rotate: files - 1, ...FILE });
+    const feed = async () => {
+      await once(stream, 'open');
+      while (queue.length > 0) await new Promise((resolve) => stream.write(queue.shift(), resolve));
+      stream.end();
+    };
+    await Promise.all([finished(stream), feed()]);
   };
   const drain = async () => {
-    for (let next = waiting[0]; next !== undefined; next = waiting[0]) {
-      // The disk may be full, or somebody else's. The line waits meanwhile, where `flush` finds it.
-      await makeRoom(Buffer.byteLength(next)).catch(ignore);
-      await appendFile(file(0), waiting.shift() ?? '', FILE).catch(ignore);
-    }
+    while (queue.length > 0) await writeBurst().catch(() => queue.splice(0));
     writing = null;
   };
   return {
     folder,
-    write(sentence) {
-      const told = withoutSecrets(sentence)
-        .slice(0, LINE)
+    write(record) {
+      const message = withoutSecrets(record.message)
+        .slice(0, MAX_MESSAGE_LENGTH)
         .replaceAll(/\s*[\r\n]+\s*/g, ' · ');
-      if (waiting.push(`${now().toISOString()} ${told}\n`) > MAX_WAITING) waiting.shift();
+      if (queue.push(`${formatRecord({ ...record, message })}\n`) > MAX_QUEUED_LINES) queue.shift();
       writing ??= drain();
     },
     written: () => writing ?? Promise.resolve(),
     flush() {
-      if (waiting.length === 0) return;
+      if (queue.length === 0) return;
       try {
         mkdirSync(folder, FOLDER);
-        appendFileSync(file(0), waiting.splice(0).join(''), FILE);
+        appendFileSync(join(folder, NAME), queue.splice(0).join(''), FILE);
       } catch {
-        // As any line that cannot be written.
+        // There is nowhere left to report this.
       }
     },
     async tail(lines) {
-      const kept = await Promise.all((files > 1 ? [1, 0] : [0]).map((age) => linesOf(file(age))));
-      return [...kept.flat(), ...waiting.map((line) => line.trimEnd())].slice(-lines);
+      const stored = await Promise.all([`${NAME}.1`, NAME].map((name) => linesOf(join(folder, name))));
+      return [...stored.flat(), ...queue.map((line) => line.trimEnd())].slice(-lines);
     },
   };
 }
-
-const ignore = () => undefined;
 
 async function linesOf(file: string): Promise<readonly string[]> {
   const text = await readFile(file, 'utf8').catch(() => '');

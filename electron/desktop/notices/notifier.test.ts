@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createNotifier, type NotifierKit } from './notifier.ts';
 
 const text = { title: 'Print finished', body: 'bracket.gcode on MK4S-1 (J-0042)' };
@@ -21,7 +22,7 @@ function desk({ isSupported = true, show = (): void => undefined } = {}) {
     kit,
     icon: '/icons/app/64x64.png',
     show: () => shown.push('window'),
-    log: (sentence) => said.push(sentence),
+    log: testLogger(said),
   });
   return { notify, made, shown, said };
 }
@@ -50,6 +51,6 @@ it('one that fails, now or later, is written down and nothing else', () => {
     },
   });
   broken.notify(text);
-  expect(said).toEqual(['A notification was not shown: not signed']);
-  expect(broken.said).toEqual(['A notification was not shown: Error: no bus']);
+  expect(said).toEqual(['Could not show a notification. not signed']);
+  expect(broken.said).toEqual(['Could not show a notification. Error: no bus']);
 });

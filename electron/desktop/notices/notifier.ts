@@ -1,4 +1,5 @@
 /** The desktop's own notifications. A desktop without them, or one that fails, is nobody's concern. */
+import type { Logger } from '../../logging/logger.ts';
 import type { NoticeText } from './texts.ts';
 
 /** What is used of Electron's Notification. */
@@ -20,7 +21,7 @@ export type NotifierOptions = Readonly<{
   icon?: string;
   /** Somebody clicked on one. */
   show: () => void;
-  log: (sentence: string) => void;
+  log: Logger;
 }>;
 
 /** A click on one that is no longer held would lead nowhere; of so many, nobody clicks the oldest. */
@@ -40,7 +41,7 @@ export function createNotifier({ kit, icon, show, log }: NotifierOptions): (text
       notification.on('close', forget);
       notification.on('failed', (_event, error) => {
         forget();
-        log(`A notification was not shown: ${error}`);
+        log.warn({ err: error }, 'Could not show a notification.');
       });
       held.add(notification);
       for (const oldest of held) {
@@ -49,7 +50,7 @@ export function createNotifier({ kit, icon, show, log }: NotifierOptions): (text
       }
       notification.show();
     } catch (cause) {
-      log(`A notification was not shown: ${String(cause)}`);
+      log.warn({ err: cause }, 'Could not show a notification.');
     }
   };
 }

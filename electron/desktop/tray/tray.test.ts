@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Menu, MenuItemConstructorOptions, NativeImage } from 'electron';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { aHealth, FakeWorkstation, jobIs, members } from '../testing/fake-workstation.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
 import { followTray } from './follow.ts';
@@ -46,7 +47,7 @@ function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
       wall: () => done.push('wall'),
       quit: () => done.push('quit'),
     },
-    log: (sentence) => said.push(sentence),
+    log: testLogger(said),
     ...(platform === 'linux' && {
       panel: (events: PanelWait) => {
         panel = events;
@@ -122,7 +123,7 @@ describe('the tray icon', () => {
     const { tray, said } = desk('win32', { broken: true });
     tray.show(well);
     tray.close();
-    expect(said).toEqual(['There is no tray icon: Error: no tray here']);
+    expect(said).toEqual(['Could not create the tray icon. Error: no tray here']);
   });
 });
 

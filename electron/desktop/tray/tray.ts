@@ -1,6 +1,7 @@
 /** The tray as the desktop has it: touched only where what it shows has changed. It never fails its caller. */
 import { join } from 'node:path';
 import type { Menu, MenuItemConstructorOptions, NativeImage, Tray } from 'electron';
+import type { Logger } from '../../logging/logger.ts';
 import { colourIcon, templateIcon } from './icon-files.ts';
 import type { Words } from '../../../shared/words/words.ts';
 import { startingView, type TrayAction, type TrayItem, type TrayView } from './model.ts';
@@ -22,7 +23,7 @@ export type TrayOptions = Readonly<{
   /** The folder of icons that the build draws. */
   icons: string;
   act: Readonly<Record<TrayAction, () => void>>;
-  log: (sentence: string) => void;
+  log: Logger;
   /** How it is noticed that the desktop has a panel for icons; Linux only. */
   panel?: (events: PanelWait) => () => void;
 }>;
@@ -55,7 +56,7 @@ export function openTray(options: TrayOptions): OpenTray {
       if (JSON.stringify(view.menu) !== JSON.stringify(shown.menu)) tray.setContextMenu(menu(view));
       shown = view;
     } catch (cause) {
-      log(`The tray icon could not be changed: ${String(cause)}`);
+      log.warn({ err: cause }, 'Could not update the tray icon.');
     }
   };
   const remove = () => {
@@ -71,7 +72,7 @@ export function openTray(options: TrayOptions): OpenTray {
       // macOS opens the menu on a click, and would do both.
       if (!isMac) tray.on('click', act.show);
     } catch (cause) {
-      log(`There is no tray icon: ${String(cause)}`);
+      log.warn({ err: cause }, 'Could not create the tray icon.');
     }
     draw();
   };

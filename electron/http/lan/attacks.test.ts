@@ -260,7 +260,7 @@ describe('floods and noise', () => {
     expect(exchange.headers['set-cookie']).toBeUndefined();
     expect(await upgrade(bearer)).toBe(429);
     expect(served.logged).toEqual([
-      expect.stringMatching(/^Too many wrong device tokens came from 127\.0\.0\.1/),
+      expect.stringMatching(/^Too many invalid device tokens from 127\.0\.0\.1/),
     ]);
     socket.ping();
     await once(socket, 'pong');

@@ -5,8 +5,8 @@
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import type { Logger } from '../../logging/logger.ts';
 import type { DeviceRow } from '../../../shared/contract/devices.ts';
-import type { Log } from '../../viewer/log.ts';
 import type { Attempts } from './auth-throttle.ts';
 import { type Devices, digestOf, isTokenShaped } from './devices.ts';
 import { plainAddress } from './addresses.ts';
@@ -40,7 +40,7 @@ export type AccessOptions = Readonly<{
   attempts: Attempts;
   /** Of the server; browsers give a cookie to every port of a host, so that its name tells whose it is. */
   port: () => number;
-  log: Log;
+  log: Logger;
 }>;
 
 export function createAccess({ devices, attempts, port, log }: AccessOptions): Access {
@@ -76,7 +76,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
     const device = isTokenShaped(token) ? devices.find(token) : null;
     if (device !== null) return device;
     if (attempts.failed(address, digestOf(token).toString('hex'))) {
-      log(`Too many wrong device tokens came from ${address}: for a minute none from there is looked at.`);
+      log.warn(`Too many invalid device tokens from ${address}; blocking it for a minute.`);
     }
     return new Refused(401, `The token is invalid or has been revoked. ${WHAT_TO_DO}`, {
       'www-authenticate': `${CHALLENGE['www-authenticate']}, error="invalid_token"`,

@@ -2,6 +2,7 @@ import { chmod, mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/pr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { DeviceRefused, DevicesError, isTokenShaped, openDevices } from './devices.ts';
 
 let directory: string;
@@ -16,7 +17,7 @@ const NOON = Date.parse('2026-11-26T12:00:00Z');
 const DAY = 24 * 60 * 60 * 1000;
 const logged: string[] = [];
 async function open(now = () => NOON) {
-  const devices = await openDevices(directory, (sentence) => logged.push(sentence), now);
+  const devices = await openDevices(directory, testLogger(logged), now);
   // `find` writes behind its caller's back, which has to end before the folder goes.
   onTestFinished(devices.settled);
   return devices;

@@ -8,9 +8,9 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Logger } from '../../logging/logger.ts';
 import type { DeviceRow } from '../../../shared/contract/devices.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
-import type { Log } from '../../viewer/log.ts';
 
 const FORMAT = 1;
 const TOKEN_BYTES = 32;
@@ -65,7 +65,7 @@ export const digestOf = (token: string): Buffer => createHash('sha256').update(t
 /** Reads the list; there may be none yet. Rejects with DevicesError where it is damaged or newer than this program. */
 export async function openDevices(
   directory: string,
-  log: Log,
+  log: Logger,
   now: () => number = Date.now,
 ): Promise<Devices> {
   const path = join(directory, 'devices.json');
@@ -89,7 +89,7 @@ export async function openDevices(
     const stamp = (kept: Kept): Kept => (kept.id === id ? { ...kept, lastUsedDay: today } : kept);
     devices = devices.map(stamp);
     change(() => ({ next: devices.map(stamp), result: undefined })).catch((cause: unknown) =>
-      log('The day on which a device came last could not be kept.', cause),
+      log.warn({ err: cause }, "Could not save a device's last-seen date."),
     );
   };
 

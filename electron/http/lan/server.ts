@@ -5,8 +5,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { Server as TlsServer, ServerOptions } from 'node:https';
 import type { FastifyInstance, FastifyReply } from 'fastify';
+import type { Logger } from '../../logging/logger.ts';
 import type { LanDoor } from '../../../shared/contract/devices.ts';
-import type { Log } from '../../viewer/log.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { createAccess } from './auth.ts';
 import { closerOf, createApp, MAX_CONNECTIONS, portOf } from '../app.ts';
@@ -42,7 +42,7 @@ export type LanOptions = Readonly<{
   imports: Room;
   /** Likewise. */
   metrics?: () => Promise<string>;
-  log: Log;
+  log: Logger;
   /** For tests. */
   names?: () => MachineNames;
   limits?: DoorLimits;
@@ -113,7 +113,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   const timer = setInterval(() => {
     // Two at once could each make one, and the older might win.
     renewing ??= renew()
-      .catch((cause: unknown) => log('The certificate for HTTPS could not be renewed.', cause))
+      .catch((cause: unknown) => log.error({ err: cause }, 'Could not renew the HTTPS certificate.'))
       .finally(() => (renewing = null));
   }, options.renewMs ?? RENEW_MS);
   timer.unref();

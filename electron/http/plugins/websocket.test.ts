@@ -3,6 +3,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { PIECE_BYTES } from './sliced-reader.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { OWN_WATCHERS, serveSolo, type Served } from '../../testing/http.ts';
@@ -217,7 +218,7 @@ describe('the console over its WebSocket', () => {
       () => null,
       createSolo(),
       'test',
-      () => undefined,
+      testLogger(),
       // One that answers must not miss a ping because this process waits for the processor.
       500,
     );

@@ -1,11 +1,11 @@
 /** The console's WebSocket: a viewer's session as JSON text frames at `/console`. */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
+import type { Logger } from '../../logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { Workstation } from '../../workstation-interface.ts';
 import { pathOf } from './security.ts';
 import { readInTurns } from './sliced-reader.ts';
-import type { Log } from '../../viewer/log.ts';
 import { rawRefusal, type Refused, unknownRoute } from '../errors.ts';
 import { createTextViewer, type TextPort } from '../../viewer/text.ts';
 import { MAX_TEXT_LENGTH } from '../../../shared/contract/limits.ts';
@@ -27,7 +27,7 @@ export function serveSockets(
   judge: (request: IncomingMessage) => Refused | null,
   workstation: Workstation,
   build: string,
-  log: Log,
+  log: Logger,
   heartbeatMs: number = HEARTBEAT_MS,
 ): () => void {
   const sockets = new WebSocketServer({
@@ -78,7 +78,7 @@ export function serveSockets(
   };
 }
 
-function serve(socket: WebSocket, workstation: Workstation, build: string, log: Log): void {
+function serve(socket: WebSocket, workstation: Workstation, build: string, log: Logger): void {
   const port = portOf(socket);
   const viewer = createTextViewer(workstation, build, port, log);
   socket.on('message', (data: Buffer, isBinary: boolean) => {

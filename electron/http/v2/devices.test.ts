@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { DeviceAdded, DeviceList, type LanDoor } from '../../../shared/contract/devices.ts';
 import { Problem } from '../../../shared/contract/problem.ts';
 import { createSolo } from '../../testing/solo.ts';
@@ -21,7 +22,7 @@ let failure: DevicesError | null;
 let url: string;
 beforeEach(async () => {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-devices-'));
-  const log = () => undefined;
+  const log = testLogger();
   devices = await openDevices(directory, log);
   lan = DOOR;
   failure = null;

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createSolo, type Solo } from '../../testing/solo.ts';
 import type { ChangeBatch } from '../../workstation-interface.ts';
 import { MAX_UNSENT_BYTES, streamEvents } from './event-stream.ts';
@@ -23,7 +24,7 @@ beforeEach(async () => {
   const server = createServer((request, response) => {
     responses.push(response.writeHead(200));
     const after = Number(request.url?.slice(1));
-    streamEvents(response, history, { after, shop: () => 's', log: () => undefined, heartbeatMs });
+    streamEvents(response, history, { after, shop: () => 's', log: testLogger(), heartbeatMs });
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -1,6 +1,6 @@
 /** One client's stream of changes: what follows the index that it knows, then everything as it comes. */
 import type { ServerResponse } from 'node:http';
-import type { Log } from '../../viewer/log.ts';
+import type { Logger } from '../../logging/logger.ts';
 import { ownTurn } from '../../viewer/turns.ts';
 import type { History } from './change-buffer.ts';
 
@@ -17,7 +17,7 @@ export type StreamOptions = Readonly<{
   after: number | null;
   /** Which shop's index it is; told with every reset. */
   shop: () => string;
-  log: Log;
+  log: Logger;
   heartbeatMs?: number;
 }>;
 
@@ -86,7 +86,7 @@ export function streamEvents(response: ServerResponse, history: History, options
   };
   const go = () => {
     pump().catch((error: unknown) => {
-      log('The events for a client failed.', error);
+      log.error({ err: error }, 'Event stream failed.');
       cut();
     });
   };

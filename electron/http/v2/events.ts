@@ -1,7 +1,7 @@
 /** `GET /api/v2/events`: everything that changes, as server-sent events (WHATWG HTML § 9.2). */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import type { Log } from '../../viewer/log.ts';
+import type { Logger } from '../../logging/logger.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 import { Refused } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
@@ -25,7 +25,7 @@ const EventsQuery = z.strictObject({
   consistency: Consistency,
 });
 
-export type EventsOptions = Readonly<{ log: Log; limits?: HistoryLimits; heartbeatMs?: number }>;
+export type EventsOptions = Readonly<{ log: Logger; limits?: HistoryLimits; heartbeatMs?: number }>;
 
 /** Registers the route. Open streams end when the server closes. */
 export function registerEvents(

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { testLogger } from '../../logging/testing/test-logger.ts';
 import { createSolo } from '../../testing/solo.ts';
 import { createApp } from '../app.ts';
 import { MAX_EXPORTS, registerExports } from './exports.ts';
@@ -26,7 +27,7 @@ async function largeShop(unreadMs?: number) {
     return made;
   });
   const workstation = { ...createSolo(), shop };
-  const app = createApp(workstation, () => undefined);
+  const app = createApp(workstation, testLogger());
   registerExports(app, workstation, unreadMs);
   const url = await app.listen({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => {
