@@ -108,7 +108,7 @@ module.exports = {
     room('links', links, [logging, raftTypes, contract, rations]),
     room('discovery', discovery, [cards]),
     packages('discovery', discovery, [
-      'node_modules/(mdns-js|dns-js|zod)/',
+      'node_modules/(mdns-js|dns-js|dns-packet|zod)/',
       '^(node:)?(crypto|dgram|events|os)$',
     ]),
     room('membership', membership, [raftTypes, links, domain, contract, files, certificates]),

@@ -1,9 +1,10 @@
 /**
- * A packet of mdns-js as bytes. dns-js's own writer stops at 512 bytes, splits texts at their dots and points
- * no further than 255 bytes back. Pure.
+ * Encodes mdns-js packets with dns-packet. The encoder of mdns-js (dns-js) stops at 512 bytes, splits TXT values at
+ * dots and cannot point more than 255 bytes back.
  */
 import type { DNSPacket, PacketRecord } from 'dns-js';
-import { ANSWER_FLAGS, HEADER_BYTES, IN, MAX_LABEL, TOP_BIT, Type } from './dns.ts';
+import { type Answer, AUTHORITATIVE_ANSWER, encode } from 'dns-packet';
+import { HEADER_BYTES, IN, Type } from './dns.ts';
 
 export type Saying = Readonly<{
   /** Seconds that what is said may be kept; 0 takes it back. */
@@ -25,88 +26,64 @@ export type Known = Readonly<{
 /** What goes through any network in one piece. */
 const MAX_QUERY_BYTES = 1_440;
 
-/** Browser's question, with as many known answers as fit: who reads its own there says nothing (RFC 6762 §7.1). */
+/** Offset of the answer count in the header (RFC 1035 §4.1.1). */
+const ANCOUNT_OFFSET = 6;
+
+/** Encodes a browse query with as many known answers as fit. Peers listed there do not reply (RFC 6762 §7.1). */
 export function writeQuery(packet: DNSPacket, known: readonly Known[] = []): Buffer {
-  const { question } = packet;
-  const questions = question.map(({ name, type }) => Buffer.concat([nameBytes(name), shorts(type, IN)]));
-  let room = MAX_QUERY_BYTES - HEADER_BYTES - Buffer.concat(questions).length;
+  const query = encode({
+    type: 'query',
+    questions: packet.question.map(({ name }) => ({ name, type: 'PTR' })),
+  });
   const answers: Buffer[] = [];
-  for (const { instance, ttl } of known) {
-    const label = text(instance);
-    // Both names by a pointer to the question's.
-    const answer = Buffer.concat([QUESTION, head(Type.PTR, IN, ttl, label.length + 2), label, QUESTION]);
-    room -= answer.length;
-    if (room < 0) break;
+  let size = query.length;
+  for (const answer of known.map(encodeKnownAnswer)) {
+    size += answer.length;
+    if (size > MAX_QUERY_BYTES) break;
     answers.push(answer);
   }
-  return Buffer.concat([shorts(0, 0, question.length, answers.length, 0, 0), ...questions, ...answers]);
+  query.writeUInt16BE(answers.length, ANCOUNT_OFFSET);
+  return Buffer.concat([query, ...answers]);
 }
 
-/** What Advertisement made of an announcement, as it is said on one link. */
-export function writeAnswer(packet: DNSPacket, saying: Saying): Buffer {
-  const answers = packet.answer.map((record) => recordBytes(record, saying.ttl));
-  const { address } = saying;
+/** Encoded by hand because dns-packet does not compress names: only 19 peers would fit in a query instead of 48. */
+function encodeKnownAnswer({ instance, ttl }: Known): Buffer {
+  const label = Buffer.from(instance);
+  const data = Buffer.concat([Buffer.of(label.length), label, QUESTION]);
+  const fields = Buffer.alloc(10);
+  fields.writeUInt16BE(Type.PTR, 0);
+  fields.writeUInt16BE(IN, 2);
+  fields.writeUInt32BE(ttl, 4);
+  fields.writeUInt16BE(data.length, 8);
+  return Buffer.concat([QUESTION, fields, data]);
+}
+
+/** Encodes an announcement for one network interface. */
+export function writeAnswer(packet: DNSPacket, { ttl, address }: Saying): Buffer {
   const target = packet.answer.find(({ type }) => type === Type.SRV)?.target;
-  const additional =
-    address === null || target === undefined
-      ? []
-      : [recordBytes({ name: target, type: Type.A, class: IN | TOP_BIT, address }, saying.ttl)];
-  return Buffer.concat([
-    shorts(0, ANSWER_FLAGS, 0, answers.length, 0, additional.length),
-    ...answers,
-    ...additional,
-  ]);
+  return encode({
+    type: 'response',
+    flags: AUTHORITATIVE_ANSWER,
+    answers: packet.answer.map((record) => toAnswer(record, ttl)),
+    additionals:
+      address === null || target === undefined
+        ? []
+        : [{ type: 'A', name: target, ttl, flush: true, data: address }],
+  });
 }
 
-type Written = Pick<PacketRecord, 'name' | 'type' | 'class' | 'data' | 'address' | 'port' | 'target'>;
-
-function recordBytes(record: Written, ttl: number): Buffer {
-  const data = dataBytes(record);
-  // Others have PTR records of the same name, which this one must not flush (RFC 6762 §10.2).
-  const kind = record.type === Type.PTR ? IN : record.class;
-  return Buffer.concat([nameBytes(record.name), head(record.type, kind, ttl, data.length), data]);
-}
-
-/** What stands between a record's name and its data. */
-function head(type: number, kind: number, ttl: number, size: number): Buffer {
-  const bytes = Buffer.alloc(10);
-  bytes.writeUInt16BE(type, 0);
-  bytes.writeUInt16BE(kind, 2);
-  bytes.writeUInt32BE(ttl, 4);
-  bytes.writeUInt16BE(size, 8);
-  return bytes;
-}
-
-function dataBytes(record: Written): Buffer {
-  switch (record.type) {
-    case Type.A:
-      return Buffer.from((record.address ?? '').split('.').map(Number));
+function toAnswer({ type, name, data, port = 0, target = '' }: PacketRecord, ttl: number): Answer {
+  switch (type) {
     case Type.PTR:
-      return nameBytes(typeof record.data === 'string' ? record.data : '');
+      // Peers have PTR records of the same name, which must not be flushed (RFC 6762 §10.2).
+      return { type: 'PTR', name, ttl, data: typeof data === 'string' ? data : '' };
     case Type.SRV:
-      return Buffer.concat([shorts(0, 0, record.port ?? 0), nameBytes(record.target ?? '')]);
-    case Type.TXT:
-      return Buffer.concat(Object.entries(record.data ?? {}).map(([key, value]) => text(`${key}=${value}`)));
+      return { type: 'SRV', name, ttl, flush: true, data: { port, target } };
+    case Type.TXT: {
+      const pairs = Object.entries(data ?? {}).map(([key, value]) => `${key}=${value}`);
+      return { type: 'TXT', name, ttl, flush: true, data: pairs };
+    }
     default:
-      throw new TypeError(`no records of type ${record.type} are announced`);
+      throw new TypeError(`Cannot announce a record of type ${type}`);
   }
-}
-
-function text(value: string): Buffer {
-  const bytes = Buffer.from(value);
-  return Buffer.concat([Buffer.from([bytes.length]), bytes]);
-}
-
-function nameBytes(name: string): Buffer {
-  const labels = name.split('.').map((label) => Buffer.from(label).subarray(0, MAX_LABEL));
-  return Buffer.concat([
-    ...labels.flatMap((label) => [Buffer.from([label.length]), label]),
-    Buffer.from([0]),
-  ]);
-}
-
-function shorts(...values: readonly number[]): Buffer {
-  const bytes = Buffer.alloc(2 * values.length);
-  values.forEach((value, n) => bytes.writeUInt16BE(value, 2 * n));
-  return bytes;
 }
