@@ -7,6 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { exportShop } from '../../shared/transfer/export.ts';
 import { shopOf } from '../../shared/transfer/testing/shops.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { runNode } from '../run-node.ts';
 import { freePorts } from '../testing/free-ports.ts';
 import { emptyPlace } from '../testing/place.ts';
@@ -40,7 +41,7 @@ beforeAll(async () => {
     intent: { kind: 'found', shop: 'Northside', name: 'Office' },
     console: null,
     build: 'test',
-    log: () => undefined,
+    log: testLogger(),
     fatal: (cause) => {
       throw cause;
     },

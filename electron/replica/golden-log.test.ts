@@ -21,7 +21,10 @@ const COMMANDS: readonly CommandInput[] = [
   { type: 'activity.undo', id: '5' },
   {
     type: 'batch',
-    commands: [job('B'), { type: 'printer.edit', id: 'P', note: 'New nozzle' }],
+    commands: [
+      { type: 'job.create', id: 'B', file: 'B.gcode', weightMg: 100_000, material: 'PLA' },
+      { type: 'printer.edit', id: 'P', note: 'New nozzle' },
+    ],
   },
   job('too-heavy', { spool: 'S1', weightMg: 2_000_000 }),
   { type: 'job.start', id: 'A', printer: 'P', spool: 'S1' },
