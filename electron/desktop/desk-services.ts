@@ -5,6 +5,7 @@ import { arch, homedir, release } from 'node:os';
 import { join } from 'node:path';
 import { app, clipboard, shell } from 'electron';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
+import { ENTITY_TABLES } from '../../shared/domain/entities.ts';
 import { ARCHIVES } from '../../shared/domain/model.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Workstation } from '../workstation-interface.ts';
@@ -41,7 +42,6 @@ export type DeskServices = Readonly<{
 }>;
 
 const LAST_LINES = 50;
-const TABLES = ['printers', 'filaments', 'spools', 'jobs', 'prints'] as const;
 
 /** Call once Electron is ready. */
 export function createDeskServices(options: DeskServicesOptions): DeskServices {
@@ -91,7 +91,7 @@ function loginHere(args: readonly string[]): Login {
 function shopOf(workstation: Workstation | null): Parameters<typeof diagnosis>[0]['shop'] {
   if (workstation === null) return null;
   const { shop } = workstation;
-  const open = TABLES.map((name) => [name, shop[name].size] as const);
+  const open = ENTITY_TABLES.map((name) => [name, shop[name].size] as const);
   const over = ARCHIVES.map((name) => [`archived ${name}`, shop.archive[name].length] as const);
   return { health: workstation.health(), records: Object.fromEntries([...open, ...over]) };
 }

@@ -17,15 +17,13 @@ export function numbersText(values: readonly number[], decimal: Decimal, factor 
 }
 
 /** Seconds as `2:30`; a minute at least, since no job takes no time. */
-export function durationText(seconds: number | null): string {
-  if (seconds === null) return '';
+export function durationText(seconds: number): string {
   const minutes = Math.max(1, Math.round(seconds / 60));
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
 }
 
 /** A moment as a field for date and time has it, where this window is. */
-export function momentText(at: number | null): string {
-  if (at === null) return '';
+export function momentText(at: number): string {
   const date = new Date(at);
   const two = (number: number) => String(number).padStart(2, '0');
   const day = `${String(date.getFullYear()).padStart(4, '0')}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;

@@ -129,11 +129,13 @@ export type StoredShape<F extends FieldMap> = { readonly [K in keyof F]: z.ZodTy
 
 /** The schemas of a stored record's fields, for snapshots, exports and API responses. Every field is required. */
 export function storedShape<F extends FieldMap>(fields: F): StoredShape<F> {
-  return mapFields(fields, (field) => {
-    const schema = field.isInput ? withoutInputRules(field) : valueSchema(field);
-    const description = field.description ?? (field.unit === 'epochMs' ? 'Epoch milliseconds.' : undefined);
-    return description === undefined ? schema : schema.meta({ description });
-  }) as StoredShape<F>;
+  return mapFields(fields, storedSchema) as StoredShape<F>;
+}
+
+export function storedSchema(field: Field): z.ZodType {
+  const schema = field.isInput ? withoutInputRules(field) : valueSchema(field);
+  const description = field.description ?? (field.unit === 'epochMs' ? 'Epoch milliseconds.' : undefined);
+  return description === undefined ? schema : schema.meta({ description });
 }
 
 /** Keeps only the type: loading a record must not transform it, or fail because an input limit was tightened. */

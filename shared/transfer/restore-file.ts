@@ -2,18 +2,28 @@
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import { issueSaid, said } from '../contract/file-flaws.ts';
-import { SHAPES } from '../domain/entities.ts';
+import { ENTITIES, type Entities, type EntityTable } from '../domain/entities.ts';
+import { defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
 import { isOver } from '../domain/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/tables.ts';
 import { type PathNote, pathText } from './source.ts';
 import { MAX_WRONG } from './wrong.ts';
 
+/** An export may predate an optional field, which then gets its default. */
+function exportedRecord<T extends EntityTable>(table: T) {
+  const shape = mapFields(ENTITIES[table].fields, (field) => {
+    const fallback = field.isInput ? defaultOf(field) : undefined;
+    return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
+  });
+  return z.object(shape) as z.ZodType as z.ZodType<Entities[T]>;
+}
+
 const RECORDS = {
-  filaments: z.object(SHAPES.filaments),
-  spools: z.object(SHAPES.spools),
-  printers: z.object(SHAPES.printers),
-  jobs: z.object(SHAPES.jobs),
+  filaments: exportedRecord('filaments'),
+  spools: exportedRecord('spools'),
+  printers: exportedRecord('printers'),
+  jobs: exportedRecord('jobs'),
 } as const;
 
 const Head = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });

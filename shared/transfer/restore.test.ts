@@ -11,6 +11,7 @@ import { inQueueOrder } from '../domain/queue.ts';
 import { drain } from '../domain/steps.ts';
 import { Tables } from '../domain/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
+import { Play } from '../domain/testing/play.ts';
 import { exportShop } from './export.ts';
 import { type FilePlan, fileSteps, kindSteps, MAX_JSON_BYTES } from './file.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -199,4 +200,13 @@ describe('a file', () => {
     expect(commands).toEqual([]);
     expect(errors[0]?.message).toMatch(why);
   });
+});
+
+it('restores an export made before an optional field existed', () => {
+  const text = exported(new Play().do(spool('S'), job('J', 1_000)));
+  const older = text.replace('"customer":"",', '');
+  expect(older).not.toBe(text);
+  const shop = new Tables();
+  expect(restore(older, shop).errors).toEqual([]);
+  expect(shop.jobs.get('J')?.customer).toBe('');
 });
