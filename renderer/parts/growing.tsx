@@ -1,4 +1,4 @@
-/** Long lists: their beginning is drawn at once, and more as somebody comes near the end of what is. */
+/** Incremental rendering for card grids, whose columns depend on the window width. Flat lists use `VirtualList`. */
 import { startTransition, useEffect, useRef, useState } from 'react';
 
 /** Further than anybody scrolls before the next rows are there. */
@@ -7,16 +7,10 @@ const AHEAD = '1500px';
 /**
  * @param length of the list
  * @param step how many more are drawn at a time
- * @param of which list it is: another one is drawn from its beginning
  * @returns how many to draw, and what stands behind them and looks out for who comes near
  */
-export function useGrowing(length: number, step: number, of = ''): readonly [number, React.ReactNode] {
+export function useGrowing(length: number, step: number): readonly [number, React.ReactNode] {
   const [drawn, setDrawn] = useState(step);
-  const [before, setBefore] = useState(of);
-  if (before !== of) {
-    setBefore(of);
-    setDrawn(step);
-  }
   const end = useRef<HTMLDivElement>(null);
   const more = drawn < length;
   useEffect(() => {
@@ -32,6 +26,6 @@ export function useGrowing(length: number, step: number, of = ''): readonly [num
     );
     observer.observe(end.current);
     return () => observer.disconnect();
-  }, [more, drawn, step, of]);
+  }, [more, drawn, step]);
   return [Math.min(drawn, length), more ? <div ref={end} /> : null];
 }

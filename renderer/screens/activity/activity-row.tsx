@@ -7,6 +7,7 @@ import { NoticeLine } from '../../parts/notice-line.tsx';
 import { useAct, useTakeBackAtOnce } from '../../store/commander-context.ts';
 import { isUnderWay, undoKey } from '../../store/done.ts';
 import { anyIsAsLeft, hasInverse } from '../../store/inverse.ts';
+import type { RowPosition } from '../../parts/virtual-list.tsx';
 import { useWords } from '../../store/language.ts';
 import { usePendings } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
@@ -24,7 +25,12 @@ type ActivityRowProps = Readonly<{
 }>;
 
 /** One thing that somebody did, and how it is taken back. */
-export const ActivityRow = memo(function ActivityRow({ activity, undo, gone }: ActivityRowProps) {
+export const ActivityRow = memo(function ActivityRow({
+  activity,
+  undo,
+  gone,
+  ...position
+}: ActivityRowProps & RowPosition) {
   const { id, at, workstation, operator } = activity;
   const act = useAct();
   const takeBack = useTakeBackAtOnce();
@@ -36,7 +42,7 @@ export const ActivityRow = memo(function ActivityRow({ activity, undo, gone }: A
   const busy = usePendings(({ byKey }) => isUnderWay([id], byKey));
   const scope = `activity:${id}`;
   return (
-    <li className="activity" aria-label={t('activity.entry', { id })} data-gone={gone}>
+    <li {...position} className="activity" aria-label={t('activity.entry', { id })} data-gone={gone}>
       <ActivityTime at={at} />
       <p className="activity-words">
         <Trans

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Trans } from 'react-i18next';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { NoticeLine } from '../../parts/notice-line.tsx';
 import { useTakeBackAtOnce } from '../../store/commander-context.ts';
 import { isUnderWay } from '../../store/done.ts';
@@ -80,23 +80,19 @@ function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scop
   );
 }
 
-const STEP = 50;
+const ROW_HEIGHT = 36;
 
 function Entries({ activities, gone }: TogetherRowProps) {
-  const [drawn, more] = useGrowing(activities.length, STEP);
   return (
-    <>
-      <ul>
-        {activities.slice(0, drawn).map((activity) => (
-          <ActivityRow
-            key={activity.id}
-            activity={activity}
-            undo={canUndo(activity, gone)}
-            gone={gone.has(activity.id)}
-          />
-        ))}
-      </ul>
-      {more}
-    </>
+    <VirtualList as="ul" items={activities} getKey={idOf} rowHeight={ROW_HEIGHT}>
+      {(activity, position) => (
+        <ActivityRow
+          activity={activity}
+          undo={canUndo(activity, gone)}
+          gone={gone.has(activity.id)}
+          {...position}
+        />
+      )}
+    </VirtualList>
   );
 }

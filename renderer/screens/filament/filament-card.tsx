@@ -2,7 +2,7 @@ import { Plus } from 'lucide-react';
 import { memo } from 'react';
 import type { Filament, Spool } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../parts/action-menu.tsx';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { NoticeLine } from '../../parts/notice-line.tsx';
 import { useRecordActions } from '../../parts/record-actions.tsx';
 import { Saving } from '../../parts/saving.tsx';
@@ -35,36 +35,29 @@ export function FilamentCard({ filament, spools }: FilamentCardProps) {
   );
 }
 
-/** Rows that are drawn at a time. */
-const STEP = 25;
+const ROW_HEIGHT = 36;
 
 function Spools({ filament, spools }: Readonly<{ filament: string; spools: readonly Spool[] }>) {
   const { t } = useWords();
-  const [drawn, end] = useGrowing(spools.length, STEP);
   return (
-    <>
-      <table
-        role="table"
-        className="spools"
-        aria-label={t('filament.card.spools', { id: filament })}
-        aria-rowcount={spools.length + 1}
-      >
-        <thead role="rowgroup" className="sr-only">
-          <tr role="row">
-            <th role="columnheader">{t('filament.spool.spool')}</th>
-            <th role="columnheader">{t('filament.spool.left')}</th>
-            <th role="columnheader">{t('filament.spool.note')}</th>
-            <th role="columnheader">{t('filament.spool.actions')}</th>
-          </tr>
-        </thead>
-        <tbody role="rowgroup">
-          {spools.slice(0, drawn).map((spool) => (
-            <SpoolRow key={spool.id} spool={spool} />
-          ))}
-        </tbody>
-      </table>
-      {end}
-    </>
+    <table
+      role="table"
+      className="spools"
+      aria-label={t('filament.card.spools', { id: filament })}
+      aria-rowcount={spools.length + 1}
+    >
+      <thead role="rowgroup" className="sr-only">
+        <tr role="row">
+          <th role="columnheader">{t('filament.spool.spool')}</th>
+          <th role="columnheader">{t('filament.spool.left')}</th>
+          <th role="columnheader">{t('filament.spool.note')}</th>
+          <th role="columnheader">{t('filament.spool.actions')}</th>
+        </tr>
+      </thead>
+      <VirtualList as="tbody" items={spools} getKey={idOf} rowHeight={ROW_HEIGHT}>
+        {(spool, position) => <SpoolRow spool={spool} {...position} />}
+      </VirtualList>
+    </table>
   );
 }
 

@@ -4,18 +4,23 @@ import { NoticeLine } from '../../parts/notice-line.tsx';
 import { Saving } from '../../parts/saving.tsx';
 import { SpoolBar } from '../../parts/spool-bar.tsx';
 import { StateWord } from '../../parts/state-word.tsx';
+import type { RowPosition } from '../../parts/virtual-list.tsx';
 import { useWords } from '../../store/language.ts';
 import { placeWords } from '../../view/filaments.ts';
 import { SpoolActions } from './spool-actions.tsx';
 
 /** One reel: what is left on it, what of that is promised, and what can be done with it. */
-export const SpoolRow = memo(function SpoolRow({ spool }: Readonly<{ spool: Spool }>) {
+export const SpoolRow = memo(function SpoolRow({
+  spool,
+  ...position
+}: Readonly<{ spool: Spool }> & RowPosition) {
   const { id, note, reservedMg, retired, lot } = spool;
   const words = useWords();
   const { t, roughly } = words;
   const place = placeWords(words, spool);
   return (
     <tr
+      {...position}
       role="row"
       className="spool"
       aria-label={t('filament.spool.name', { id })}

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { useNow } from '../../parts/time.tsx';
 import type { Job } from '../../../shared/domain/model.ts';
 import { useWords } from '../../store/language.ts';
@@ -26,30 +26,27 @@ export const JobBoard = memo(function JobBoard({ jobs, search }: JobBoardProps) 
   );
 });
 
-/** Cards that are drawn at a time. */
-const STEP = 30;
+const ROW_HEIGHT = 140;
 
 function Waiting({ jobs, search }: JobBoardProps) {
   const queue = useQueueOrder(jobs);
-  const [drawn, end] = useGrowing(queue.length, STEP);
   return (
-    <QueueSorting queue={queue} drawn={drawn}>
-      <Column column="waiting" length={queue.length} search={search} end={end}>
-        {queue.slice(0, drawn).map(({ id }) => (
-          <QueuedCard key={id} id={id} parted={search.trim() !== ''} />
-        ))}
+    <QueueSorting queue={queue}>
+      <Column column="waiting" length={queue.length} search={search}>
+        <VirtualList as="ul" className="board-cards" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
+          {({ id }, position) => <QueuedCard id={id} parted={search.trim() !== ''} {...position} />}
+        </VirtualList>
       </Column>
     </QueueSorting>
   );
 }
 
 function Others({ column, jobs, search }: JobBoardProps & Readonly<{ column: 'printing' | 'doneToday' }>) {
-  const [drawn, end] = useGrowing(jobs.length, STEP);
   return (
-    <Column column={column} length={jobs.length} search={search} end={end}>
-      {jobs.slice(0, drawn).map(({ id }) => (
-        <JobCard key={id} id={id} />
-      ))}
+    <Column column={column} length={jobs.length} search={search}>
+      <VirtualList as="ul" className="board-cards" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+        {({ id }, position) => <JobCard id={id} {...position} />}
+      </VirtualList>
     </Column>
   );
 }
@@ -60,11 +57,10 @@ type ColumnProps = Readonly<{
   column: BoardColumn;
   length: number;
   search: string;
-  end: React.ReactNode;
   children: React.ReactNode;
 }>;
 
-function Column({ column, length, search, end, children }: ColumnProps) {
+function Column({ column, length, search, children }: ColumnProps) {
   const { t, number } = useWords();
   const name = t(`jobs.board.${column}`);
   return (
@@ -77,9 +73,8 @@ function Column({ column, length, search, end, children }: ColumnProps) {
           {search.trim() === '' ? t(`jobs.board.${NOTHING[column]}`) : t('jobs.board.noneFound', { search })}
         </p>
       ) : (
-        <ul className="board-cards">{children}</ul>
+        children
       )}
-      {end}
     </section>
   );
 }

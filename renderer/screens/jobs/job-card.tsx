@@ -3,6 +3,7 @@ import type { Job } from '../../../shared/domain/model.ts';
 import { FileName } from '../../parts/file-name.tsx';
 import { NoticeLine } from '../../parts/notice-line.tsx';
 import { Saving } from '../../parts/saving.tsx';
+import type { RowPosition } from '../../parts/virtual-list.tsx';
 import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { weightWords } from '../../view/job-words.ts';
@@ -12,25 +13,30 @@ import { JobPrinters, JobSpool, When } from './job-row.tsx';
 import { type Sorted, useSorted } from './use-sorted.tsx';
 
 /** One job on the board. It listens to its own record only. */
-export const JobCard = memo(function JobCard({ id }: Readonly<{ id: string }>) {
+export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? <Card job={job} /> : null;
+  return job ? <Card job={job} {...position} /> : null;
 });
 
 type QueuedCardProps = Readonly<{ id: string; parted: boolean }>;
 
 /** The same in the queue, where it can be moved. */
-export const QueuedCard = memo(function QueuedCard({ id, parted }: QueuedCardProps) {
+export const QueuedCard = memo(function QueuedCard({
+  id,
+  parted,
+  ...position
+}: QueuedCardProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const sorted = useSorted(id, parted);
-  return job ? <Card job={job} sorted={sorted} /> : null;
+  return job ? <Card job={job} sorted={sorted} {...position} /> : null;
 });
 
-function Card({ job, sorted }: Readonly<{ job: Job; sorted?: Sorted }>) {
+function Card({ job, sorted, ...position }: Readonly<{ job: Job; sorted?: Sorted }> & RowPosition) {
   const { t } = useWords();
   return (
     // The hook does not ask of what kind an element is.
     <li
+      {...position}
       ref={sorted?.ref as Ref<HTMLLIElement> | undefined}
       style={sorted?.style}
       data-dragged={sorted?.isDragged}

@@ -8,6 +8,7 @@ import { Saving } from '../../parts/saving.tsx';
 import { SpoolLine } from '../../parts/spool-line.tsx';
 import { StateWord } from '../../parts/state-word.tsx';
 import { Moment, Since } from '../../parts/time.tsx';
+import type { RowPosition } from '../../parts/virtual-list.tsx';
 import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { weightWords } from '../../view/job-words.ts';
@@ -17,28 +18,29 @@ import { Due, JobMarks } from './job-marks.tsx';
 import { type Sorted, useSorted } from './use-sorted.tsx';
 
 /** One job. It listens to its own record only. */
-export const JobRow = memo(function JobRow({ id }: Readonly<{ id: string }>) {
+export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? <JobLine job={job} actions={JobActions} /> : null;
+  return job ? <JobLine job={job} actions={JobActions} {...position} /> : null;
 });
 
 type QueuedRowProps = Readonly<{ id: string; parted: boolean }>;
 
 /** The same in the queue, where it can be moved. */
-export const QueuedRow = memo(function QueuedRow({ id, parted }: QueuedRowProps) {
+export const QueuedRow = memo(function QueuedRow({ id, parted, ...position }: QueuedRowProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const sorted = useSorted(id, parted);
-  return job ? <JobLine job={job} actions={JobActions} sorted={sorted} /> : null;
+  return job ? <JobLine job={job} actions={JobActions} sorted={sorted} {...position} /> : null;
 });
 
 type Actions = ComponentType<Readonly<{ job: Job }>>;
 type JobLineProps = Readonly<{ job: Job; actions: Actions; sorted?: Sorted }>;
 
 /** A job's line in a table, of the queue or of what is long over. */
-export function JobLine({ job, actions, sorted }: JobLineProps) {
+export function JobLine({ job, actions, sorted, ...position }: JobLineProps & RowPosition) {
   const { t } = useWords();
   return (
     <tr
+      {...position}
       // The hook does not ask of what kind an element is.
       ref={sorted?.ref as Ref<HTMLTableRowElement> | undefined}
       style={sorted?.style}

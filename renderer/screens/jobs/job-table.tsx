@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import type { JobStatus } from '../../../shared/domain/model.ts';
 import { useWords } from '../../store/language.ts';
 import { useQueueOrder } from '../../store/queue-order.ts';
@@ -31,18 +31,16 @@ export const JobTable = memo(function JobTable({ sections, parted }: JobTablePro
   );
 });
 
-/** Rows that are drawn at a time. */
-const STEP = 50;
+const ROW_HEIGHT = 56;
 
 type SectionProps = Readonly<{ section: JobSection }>;
 
 function Section({ section: { status, jobs } }: SectionProps) {
-  const [drawn, end] = useGrowing(jobs.length, STEP);
   return (
-    <Frame status={status} length={jobs.length} end={end}>
-      {jobs.slice(0, drawn).map(({ id }) => (
-        <JobRow key={id} id={id} />
-      ))}
+    <Frame status={status} length={jobs.length}>
+      <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+        {({ id }, position) => <JobRow id={id} {...position} />}
+      </VirtualList>
     </Frame>
   );
 }
@@ -50,13 +48,12 @@ function Section({ section: { status, jobs } }: SectionProps) {
 /** What waits, to be sorted. */
 function Queue({ section: { status, jobs }, parted }: SectionProps & Readonly<{ parted: boolean }>) {
   const queue = useQueueOrder(jobs);
-  const [drawn, end] = useGrowing(queue.length, STEP);
   return (
-    <QueueSorting queue={queue} drawn={drawn}>
-      <Frame status={status} length={queue.length} end={end}>
-        {queue.slice(0, drawn).map(({ id }) => (
-          <QueuedRow key={id} id={id} parted={parted} />
-        ))}
+    <QueueSorting queue={queue}>
+      <Frame status={status} length={queue.length}>
+        <VirtualList as="tbody" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
+          {({ id }, position) => <QueuedRow id={id} parted={parted} {...position} />}
+        </VirtualList>
       </Frame>
     </QueueSorting>
   );
@@ -65,11 +62,10 @@ function Queue({ section: { status, jobs }, parted }: SectionProps & Readonly<{ 
 type FrameProps = Readonly<{
   status: JobStatus;
   length: number;
-  end: React.ReactNode;
   children: React.ReactNode;
 }>;
 
-function Frame({ status, length, end, children }: FrameProps) {
+function Frame({ status, length, children }: FrameProps) {
   const { t, number } = useWords();
   const name = t(`jobs.sections.${status}.name`);
   return (
@@ -85,9 +81,8 @@ function Frame({ status, length, end, children }: FrameProps) {
         data-sorted={status === 'Queued'}
       >
         <JobColumns status={status} />
-        <tbody role="rowgroup">{children}</tbody>
+        {children}
       </table>
-      {end}
     </section>
   );
 }

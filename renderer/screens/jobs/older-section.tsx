@@ -2,7 +2,7 @@ import { CopyPlus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Job } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { useAct } from '../../store/commander-context.ts';
 import { useWords } from '../../store/language.ts';
 import { usePendings } from '../../store/pendings.ts';
@@ -19,13 +19,11 @@ type OlderSectionProps = Readonly<{
   children: ReactNode;
 }>;
 
-/** Rows that are drawn at a time. */
-const STEP = 50;
+const ROW_HEIGHT = 56;
 
 /** Jobs that screens do not have any more. */
 export function OlderSection({ jobs, said, progress = '', children }: OlderSectionProps) {
   const { t } = useWords();
-  const [drawn, end] = useGrowing(jobs.length, STEP);
   return (
     <section className="section older" aria-label={t('jobs.olderJobs')}>
       <h2 className="section-title">{t('jobs.older')}</h2>
@@ -41,14 +39,11 @@ export function OlderSection({ jobs, said, progress = '', children }: OlderSecti
       {jobs.length > 0 && (
         <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
           <JobColumns status="Done" />
-          <tbody role="rowgroup">
-            {jobs.slice(0, drawn).map((job) => (
-              <JobLine key={job.id} job={job} actions={Again} />
-            ))}
-          </tbody>
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+            {(job, position) => <JobLine job={job} actions={Again} {...position} />}
+          </VirtualList>
         </table>
       )}
-      {end}
       {children}
     </section>
   );

@@ -21,8 +21,6 @@ import { PromptKeyboardSensor } from './prompt-keyboard-sensor.ts';
 type QueueSortingProps = Readonly<{
   /** All of the queue, as it is shown. */
   queue: readonly Job[];
-  /** How many of it are drawn. */
-  drawn: number;
   children: ReactNode;
 }>;
 
@@ -42,7 +40,7 @@ function targetOf({ collisions, over }: DragEndEvent): string | null {
 }
 
 /** Lets people sort the queue in it by hand, with a pointer or with keys, and tells where a job would stand. */
-export function QueueSorting({ queue, drawn, children }: QueueSortingProps) {
+export function QueueSorting({ queue, children }: QueueSortingProps) {
   const words = useWords();
   const act = useAct();
   const [hint, setHint] = useState('');
@@ -50,7 +48,7 @@ export function QueueSorting({ queue, drawn, children }: QueueSortingProps) {
     useSensor(PointerSensor, { activationConstraint: { distance: DISTANCE } }),
     useSensor(PromptKeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
   );
-  const ids = useMemo(() => queue.slice(0, drawn).map(({ id }) => id), [queue, drawn]);
+  const ids = useMemo(() => queue.map(({ id }) => id), [queue]);
   const hasMoved = useRef(false);
   const putDown = useRef('');
   const pickUp = ({ active }: Pick<DragStartEvent, 'active'>) => {

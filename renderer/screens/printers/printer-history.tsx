@@ -1,5 +1,5 @@
 import { FileName } from '../../parts/file-name.tsx';
-import { useGrowing } from '../../parts/growing.tsx';
+import { idOf, type RowPosition, VirtualList } from '../../parts/virtual-list.tsx';
 import { ReadOn } from '../../parts/read-on.tsx';
 import { SpoolLine } from '../../parts/spool-line.tsx';
 import { StateWord } from '../../parts/state-word.tsx';
@@ -10,13 +10,12 @@ import { weighedMg } from '../../../shared/domain/weighed.ts';
 import { type FinishedPrint, tookMs } from '../../view/printers-history.ts';
 import { usePrinterHistory } from './use-printer-history.ts';
 
-const STEP = 30;
+const ROW_HEIGHT = 34;
 
 /** What was printed on a printer, the newest first. */
 export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
   const { t } = useWords();
   const { prints, job, more, reading, failed, older } = usePrinterHistory(printer);
-  const [drawn, end] = useGrowing(prints.length, STEP);
   return (
     <section className="card page-part page-history" aria-labelledby="printer-history">
       <h2 id="printer-history">{t('printers.page.history')}</h2>
@@ -24,13 +23,10 @@ export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
         <p className="muted">{t(more ? 'printers.page.historyNone' : 'printers.page.historyEmpty')}</p>
       )}
       {prints.length > 0 && (
-        <ul className="page-prints">
-          {prints.slice(0, drawn).map((print) => (
-            <PastPrint key={print.id} print={print} job={job(print.job)} />
-          ))}
-        </ul>
+        <VirtualList as="ul" className="page-prints" items={prints} getKey={idOf} rowHeight={ROW_HEIGHT}>
+          {(print, position) => <PastPrint print={print} job={job(print.job)} {...position} />}
+        </VirtualList>
       )}
-      {end}
       <ReadOn more={more} reading={reading} failed={failed} onRead={older} />
     </section>
   );
@@ -38,10 +34,14 @@ export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
 
 const STATES = { done: 'Done', failed: 'failed', cancelled: 'Cancelled', running: 'Running' } as const;
 
-function PastPrint({ print, job }: Readonly<{ print: FinishedPrint; job: Job | undefined }>) {
+function PastPrint({
+  print,
+  job,
+  ...position
+}: Readonly<{ print: FinishedPrint; job: Job | undefined }> & RowPosition) {
   const { t, grams, span } = useWords();
   return (
-    <li data-outcome={print.outcome}>
+    <li {...position} data-outcome={print.outcome}>
       <span className="past-state">
         <StateWord state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StateWord>
       </span>

@@ -5,6 +5,7 @@ import { Saving } from '../../../parts/saving.tsx';
 import { SpoolBar } from '../../../parts/spool-bar.tsx';
 import { StateWord } from '../../../parts/state-word.tsx';
 import { Swatch } from '../../../parts/swatch.tsx';
+import type { RowPosition } from '../../../parts/virtual-list.tsx';
 import { useWords } from '../../../store/language.ts';
 import { useSpoolList } from '../../../store/spool-list.ts';
 import { freeMg, placeWords } from '../../../view/filaments.ts';
@@ -16,13 +17,19 @@ export type Choose = (id: string, range: boolean) => void;
 type ListRowProps = Readonly<{ spool: Spool; filament: Filament | undefined; choose: Choose }>;
 
 /** One spool of the list; drawn anew only where it, its product or its selection has changed. */
-export const ListRow = memo(function ListRow({ spool, filament, choose }: ListRowProps) {
+export const ListRow = memo(function ListRow({
+  spool,
+  filament,
+  choose,
+  ...position
+}: ListRowProps & RowPosition) {
   const words = useWords();
   const { t, roughly } = words;
   const { id, retired, lot, note, openedAt, driedAt } = spool;
   const selected = useSpoolList(({ selection }) => selection.ids.has(id));
   return (
     <tr
+      {...position}
       role="row"
       className="spool"
       aria-label={t('filament.spool.name', { id })}

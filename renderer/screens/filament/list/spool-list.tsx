@@ -26,7 +26,6 @@ export const SpoolList = memo(function SpoolList({
   );
   const shown = useMemo(() => entries.map(({ spool }) => spool.id), [entries]);
   // Another list begins at its top, with its first rows only.
-  const which = JSON.stringify([search, retired, filter, order]);
   return (
     <section
       className="spool-list"
@@ -39,11 +38,7 @@ export const SpoolList = memo(function SpoolList({
       }}
     >
       <ListFilters shown={entries.length} />
-      {entries.length === 0 ? (
-        <NothingLike />
-      ) : (
-        <SpoolTable entries={entries} shown={shown} order={order} which={which} />
-      )}
+      {entries.length === 0 ? <NothingLike /> : <SpoolTable entries={entries} shown={shown} order={order} />}
       <SelectedBar shown={shown} />
     </section>
   );

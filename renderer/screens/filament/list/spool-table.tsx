@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
 import { useCallback, useEffect, useRef } from 'react';
-import { useGrowing } from '../../../parts/growing.tsx';
+import { VirtualList } from '../../../parts/virtual-list.tsx';
 import { useWords } from '../../../store/language.ts';
 import { useReplica } from '../../../store/replica.ts';
 import { select, sortBy, useSpoolList } from '../../../store/spool-list.ts';
@@ -15,11 +15,9 @@ type SpoolTableProps = Readonly<{
   /** Their ids. */
   shown: readonly string[];
   order: SpoolOrder;
-  /** Names the filter and the order: with others its rows begin anew. */
-  which: string;
 }>;
 
-export function SpoolTable({ entries, shown, order, which }: SpoolTableProps) {
+export function SpoolTable({ entries, shown, order }: SpoolTableProps) {
   const { t } = useWords();
   const unused = useReplica(({ tables }) => unusedColumns(tables.spools).join(' '));
   const latest = useRef(shown);
@@ -56,31 +54,18 @@ export function SpoolTable({ entries, shown, order, which }: SpoolTableProps) {
           </th>
         </tr>
       </thead>
-      <Rows which={which} entries={entries} choose={choose} />
+      <VirtualList as="tbody" onKeyDown={walk} items={entries} getKey={spoolId} rowHeight={ROW_HEIGHT}>
+        {({ spool, filament }, position) => (
+          <ListRow spool={spool} filament={filament} choose={choose} {...position} />
+        )}
+      </VirtualList>
     </table>
   );
 }
 
-/** Rows that are drawn at a time. */
-const STEP = 25;
+const ROW_HEIGHT = 46;
 
-type RowsProps = Pick<SpoolTableProps, 'entries' | 'which'> & Readonly<{ choose: Choose }>;
-
-function Rows({ entries, which, choose }: RowsProps) {
-  const [drawn, end] = useGrowing(entries.length, STEP, which);
-  return (
-    <tbody role="rowgroup" onKeyDown={walk}>
-      {entries.slice(0, drawn).map(({ spool, filament }) => (
-        <ListRow key={spool.id} spool={spool} filament={filament} choose={choose} />
-      ))}
-      {end !== null && (
-        <tr aria-hidden className="list-end">
-          <td colSpan={COLUMNS.length + 2}>{end}</td>
-        </tr>
-      )}
-    </tbody>
-  );
-}
+const spoolId = ({ spool }: SpoolEntry) => spool.id;
 
 /** Up and down from box to box; with Shift the selection goes with it. */
 function walk(event: React.KeyboardEvent<HTMLElement>): void {
