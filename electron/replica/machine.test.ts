@@ -403,3 +403,16 @@ describe('the state machine', () => {
     expect(throughSnapshot(machine).roster).toEqual(machine.roster);
   });
 });
+
+it('keeps the conflicts of an undo list across a snapshot', () => {
+  const command: Command = { type: 'activity.undo', id: ['7'] };
+  const [machine, restored] = [new Machine(), new Machine()];
+  const log = logOf([
+    { type: 'open', node: 'a', session: 'a:1' },
+    { type: 'run', session: 'a:1', seq: 1, low: 1, key: 'undo', command },
+  ]);
+  for (const entry of log) machine.apply(entry);
+  for (const record of machine.freeze().records) restored.restore(record);
+  restored.restored();
+  expect(restored.answers('').get('undo')).toMatchObject({ conflicts: [{ activity: '7' }] });
+});

@@ -42,6 +42,7 @@ const answer = z.discriminatedUnion('ok', [
     id: text,
     ids: z.exactOptional(texts),
     filed: z.exactOptional(z.tuple([whole, whole]).readonly()),
+    conflicts: z.exactOptional(z.array(z.strictObject({ activity: text, refusal })).readonly()),
   }),
   z.strictObject({ ok: z.literal(false), refusal }),
 ]) as unknown as z.ZodType<LogAnswer>;

@@ -31,7 +31,9 @@ const SHORT_PRINTS = 32;
 
 /** Whether `FORWARD_WRITES` of its kind might not fit into a frame. */
 const isLong = (command: LogInput): boolean =>
-  command.type === 'batch' || (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
+  command.type === 'batch' ||
+  (command.type === 'activity.undo' && Array.isArray(command.id)) ||
+  (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
 
 /** The writes in their order, so many at once as surely fit into one message; a long one goes by itself. */
 export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {

@@ -15,7 +15,7 @@ export function NoticeLine({ scope }: Readonly<{ scope: string }>) {
     if (doubt !== null) act(doubt.command, scope, doubt.key);
     else {
       dismissNotice(scope);
-      takeBack(undo);
+      takeBack(undo, scope);
     }
   };
   const again = doubt !== null || undo.length > 0 ? askAgain : null;

@@ -1,6 +1,6 @@
 /** Sends commands and says what became of them. */
 import type { StoreApi } from 'zustand';
-import type { Refusal } from '../../shared/domain/answers.ts';
+import type { Accepted, Refusal } from '../../shared/domain/answers.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
@@ -8,8 +8,7 @@ import type { Pendings } from './pendings.ts';
 
 /** What became of a command. */
 export type Outcome =
-  /** `filed`: of several commands, where among the activities what they did begins and ends. */
-  | Readonly<{ kind: 'accepted'; id: string; filed?: readonly [begin: number, end: number] }>
+  | (Readonly<{ kind: 'accepted' }> & Accepted)
   | Readonly<{ kind: 'refused'; refusal: Refusal }>
   /** Certainly not carried out. */
   | Readonly<{ kind: 'unavailable' }>
@@ -52,8 +51,8 @@ export function createCommander(
         });
         await settled();
         if (!answer.ok) return { kind: 'refused', refusal: answer.refusal };
-        const { id, filed } = answer;
-        return { kind: 'accepted', id, ...(filed !== undefined && { filed }) };
+        const { ok: _, ...accepted } = answer;
+        return { kind: 'accepted', ...accepted };
       } catch (error) {
         return outcomeOf(error);
       } finally {

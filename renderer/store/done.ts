@@ -24,8 +24,6 @@ export type Done = Readonly<{
   did: Activity | Many | TookBack | Nothing;
   /** Activities that take all of it back, the latest first, as far as is known; none: it stays. */
   undo: readonly string[];
-  /** The same as they were filed, where other commands take them back (`inverse.ts`). */
-  filed?: readonly Activity[];
   /** Where it is about who belongs to the shop. */
   member?: MemberDeed;
 }>;
@@ -35,8 +33,6 @@ export type Deeds = Readonly<{
   told: readonly Done[];
   /** Activities that are taken back together, the latest last. */
   undoable: readonly (readonly string[])[];
-  /** Those of them that other commands take back, by their ids. */
-  filed: ReadonlyMap<string, Activity>;
   /** Those of them that are about who belongs to the shop, by their ids. */
   members: ReadonlyMap<string, MemberDeed>;
 }>;
@@ -59,7 +55,7 @@ export function undoKey(...activities: readonly string[]): string {
 }
 
 /** The activities that the command with this key takes back; none: it does something else. */
-export const takenBackBy = (key: string): readonly string[] =>
+const takenBackBy = (key: string): readonly string[] =>
   [...attempts.values()].find((attempt) => attempt.key === key)?.activities ?? [];
 
 /** Whether any of these is being taken back. @param underWay what was sent and has no answer yet, by its key */
@@ -70,7 +66,6 @@ export function isUnderWay(activities: readonly string[], underWay: ReadonlyMap<
 export const useDeeds = create<Deeds>()(() => ({
   told: [],
   undoable: [],
-  filed: new Map(),
   members: new Map(),
 }));
 
@@ -79,21 +74,19 @@ const asDone = ([one = '']: readonly string[], [other = '']: readonly string[]) 
   Number(one) - Number(other);
 
 export function tellDone(done: Done): void {
-  useDeeds.setState(({ told, undoable, filed, members }) => {
+  useDeeds.setState(({ told, undoable, members }) => {
     const kept = done.undo.length > 0 ? [...undoable, done.undo].sort(asDone).slice(-KEPT) : undoable;
-    const all = new Map([...filed, ...(done.filed ?? []).map((each) => [each.id, each] as const)]);
     const { member } = done;
     const deeds = member === undefined ? members : new Map([...members, [member.filed.id, member]]);
     return {
       told: [...told, done].slice(-TOLD),
       undoable: kept,
-      filed: among(all, kept),
       members: among(deeds, kept),
     };
   });
 }
 
-function among<D>(deeds: ReadonlyMap<string, D>, undoable: Deeds['undoable']): ReadonlyMap<string, D> {
+function among(deeds: Deeds['members'], undoable: Deeds['undoable']): Deeds['members'] {
   const ids = new Set(undoable.flat());
   return new Map([...deeds].filter(([id]) => ids.has(id)));
 }
@@ -101,7 +94,7 @@ function among<D>(deeds: ReadonlyMap<string, D>, undoable: Deeds['undoable']): R
 /** None of it is here any more: this is another shop. */
 export function forgetDeeds(): void {
   attempts.clear();
-  useDeeds.setState({ told: [], undoable: [], filed: new Map(), members: new Map() });
+  useDeeds.setState({ told: [], undoable: [], members: new Map() });
 }
 
 export function tellNothing(): void {
@@ -119,11 +112,8 @@ export function forget(activity: string): void {
   for (const [together, { activities }] of attempts)
     if (activities.includes(activity)) attempts.delete(together);
   const without = (ids: readonly string[]) => ids.filter((id) => id !== activity);
-  const but = <D>(deeds: ReadonlyMap<string, D>) =>
-    deeds.has(activity) ? new Map([...deeds].filter(([id]) => id !== activity)) : deeds;
-  useDeeds.setState(({ told, undoable, filed, members }) => ({
-    filed: but(filed),
-    members: but(members),
+  useDeeds.setState(({ told, undoable, members }) => ({
+    members: new Map([...members].filter(([id]) => id !== activity)),
     told: told.flatMap((done) => {
       if (!done.undo.includes(activity)) return [done];
       const undo = without(done.undo);

@@ -1,5 +1,6 @@
 /** What is said at a place when somebody has read it, or goes on there. */
 import { setNotice, useDesk } from './desk.ts';
+import { undoKey } from './done.ts';
 import { unanswered } from './unanswered.ts';
 import type { Unanswered } from './unanswered.ts';
 
@@ -12,7 +13,8 @@ export function dismissNotice(
   asked: string | null = null,
   kept: Pick<Unanswered, 'remove'> = unanswered,
 ): void {
-  const doubt = useDesk.getState().notices[scope]?.doubt ?? null;
+  const { doubt = null, undo = [] } = useDesk.getState().notices[scope] ?? {};
   if (doubt !== null && doubt.key !== asked) kept.remove(doubt.key);
+  if (undo.length > 0) kept.remove(undoKey(...undo));
   setNotice(scope, null);
 }

@@ -23,7 +23,7 @@ export function pendingFor({ byKey }: Pendings, subject: Subject, id: string): S
 /** `spool S-1`: what a command is about; null where that has no id yet. */
 function recordOf(command: SingleInput): string | null {
   const [subject = ''] = command.type.split('.');
-  return 'id' in command && command.id !== undefined ? `${subject} ${command.id}` : null;
+  return 'id' in command && typeof command.id === 'string' ? `${subject} ${command.id}` : null;
 }
 
 /** Every row of a long list asks for its own. */

@@ -1,73 +1,81 @@
-import { describe, expect, it } from 'vitest';
-import type { CommandInput } from '../../shared/domain/commands.ts';
-import type { Outcome } from './commander.ts';
-import { forget, undoKey } from './done.ts';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { Play, printer, spool } from '../../shared/domain/testing/play.ts';
+import { MAX_UNDO } from '../../shared/domain/undo.ts';
+import type { Commander } from './commander.ts';
+import { forget, forgetDeeds, undoKey } from './done.ts';
 import { takeBackAll } from './take-back.ts';
 
-const accepted: Outcome = { kind: 'accepted', id: 'S-1' };
-const sixty = Array.from({ length: 60 }, (_, n) => String(60 - n));
-const changed: Outcome = {
-  kind: 'refused',
-  refusal: { code: 'changedSince', params: { kind: 'spool', id: 'S-2' } },
-};
-
-/** @param outcomes of activities that do not simply go back */
-function takingBack(outcomes: Readonly<Record<string, Outcome>> = {}) {
-  const sent: string[] = [];
-  const keys: string[] = [];
-  const settled: string[] = [];
-  const commander = {
-    send: (command: CommandInput, key: string) => {
-      keys.push(key);
-      const id = 'id' in command ? (command.id ?? '') : '';
-      sent.push(id);
-      return Promise.resolve(outcomes[id] ?? accepted);
-    },
+/** A window whose commands reach the shop asynchronously. */
+function connect(shop: Play) {
+  const send = vi.fn<Commander['send']>(async (command) => {
+    await Promise.resolve();
+    const answer = shop.try(command);
+    return answer.ok ? { kind: 'accepted', ...answer } : { kind: 'refused', ...answer };
+  });
+  const onSettled = vi.fn(forget);
+  return {
+    send,
+    onSettled,
+    undo: (ids: readonly string[]) => takeBackAll({ send }, ids, undoKey, onSettled),
   };
-  const take = (ids: readonly string[]) =>
-    takeBackAll(commander, ids, undoKey, (id) => {
-      settled.push(id);
-      forget(id);
-    });
-  return { take, sent, keys, settled };
 }
 
-describe('several activities are taken back', () => {
-  it('in their order, however many', async () => {
-    const { take, sent, settled } = takingBack();
-    expect(await take(sixty)).toEqual({ back: sixty, refused: [], unknown: [], stopped: null });
-    expect([sent, settled]).toEqual([sixty, sixty]);
-  });
+const newestFirst = (length: number) => Array.from({ length }, (_, n) => String(length - n));
+const withPrinters = (ids: readonly string[]) => new Play().do(...ids.map((id) => printer(`P${id}`)));
 
-  it('but for those that were changed since', async () => {
-    const { take, settled } = takingBack({ '2': changed });
-    expect(await take(['3', '2', '1'])).toMatchObject({
-      back: ['3', '1'],
-      refused: [{ code: 'changedSince' }],
-      stopped: null,
+describe('undoing several activities', () => {
+  beforeEach(forgetDeeds);
+
+  it('keeps an edit that is committed while the undo is in flight', async () => {
+    const shop = new Play().do(spool('S1'), spool('S2'));
+    shop.do({ type: 'batch', commands: ['S1', 'S2'].map((id) => ({ type: 'spool.edit', id, note: 'dry' })) });
+    const { undo, onSettled } = connect(shop);
+    const inFlight = undo(['4', '3']);
+    shop.do({ type: 'spool.edit', id: 'S2', note: 'wet' });
+    expect(await inFlight).toMatchObject({
+      back: ['3'],
+      refused: [{ code: 'changedSince', params: { id: 'S2' } }],
     });
-    expect(settled).toEqual(['3', '2', '1']);
+    expect([shop.spool('S1').note, shop.spool('S2').note]).toEqual(['', 'wet']);
+    expect(onSettled.mock.calls.flat().sort()).toEqual(['3', '4']);
   });
 
-  it('as far as the shop takes changes; what is left can be taken back another time', async () => {
-    const { take, sent, settled } = takingBack({ '58': { kind: 'unavailable' } });
-    const { back, stopped } = await take(sixty);
-    expect(back).toHaveLength(24);
-    expect(stopped).toEqual({ kind: 'unavailable' });
-    expect(settled).not.toContain('58');
-    expect(sent).toHaveLength(25);
+  it('splits a long list into several commands', async () => {
+    const ids = newestFirst(MAX_UNDO + 1);
+    const { undo, send } = connect(withPrinters(ids));
+    expect(await undo(ids)).toEqual({ back: ids, refused: [], unknown: [], stopped: null });
+    expect(send).toHaveBeenCalledTimes(2);
   });
 
-  it('and the next try asks for each whose answer was lost by its first key, once that is settled by another', async () => {
-    const outcomes: Record<string, Outcome> = { '58': { kind: 'unknown' }, '57': { kind: 'unknown' } };
-    const { take, sent, keys } = takingBack(outcomes);
-    expect(await take(sixty)).toMatchObject({ unknown: ['58', '57'], stopped: null });
-    const keyOf = (id: string) => keys.filter((_, n) => sent[n] === id);
-    delete outcomes['58'];
-    delete outcomes['57'];
-    expect(await take(['58', '57'])).toMatchObject({ back: ['58', '57'], unknown: [] });
-    for (const id of ['58', '57']) expect(new Set(keyOf(id)).size).toBe(1);
-    await take(['58']);
-    expect(new Set(keyOf('58')).size).toBe(2);
+  it('resends the activities that exceeded the record limit of one command', async () => {
+    const ids = newestFirst(7);
+    const filament = { product: { material: 'PLA', colour: 'Red' } };
+    const create = { type: 'spool.create', filament, totalMg: 1, remainingMg: 1, count: 200 } as const;
+    const { undo, send } = connect(new Play().do(...ids.map(() => create)));
+    expect(await undo(ids)).toMatchObject({ back: ids });
+    expect(send).toHaveBeenLastCalledWith({ type: 'activity.undo', id: ['2', '1'] }, expect.any(String));
+  });
+
+  it('stops when the shop is unavailable and leaves the activities undoable', async () => {
+    const { undo, send, onSettled } = connect(new Play());
+    send.mockResolvedValue({ kind: 'unavailable' });
+    expect(await undo(newestFirst(MAX_UNDO + 1))).toMatchObject({
+      back: [],
+      stopped: { kind: 'unavailable' },
+    });
+    expect(send).toHaveBeenCalledOnce();
+    expect(onSettled).not.toHaveBeenCalled();
+  });
+
+  it('reuses the idempotency key until the outcome is known', async () => {
+    const ids = newestFirst(2);
+    const { undo, send } = connect(withPrinters(ids));
+    send.mockResolvedValueOnce({ kind: 'unknown' });
+    expect(await undo(ids)).toMatchObject({ back: [], unknown: ids });
+    expect(await undo(ids)).toMatchObject({ back: ids, unknown: [] });
+    await undo(ids);
+    const [lost, retried, later] = send.mock.calls.map(([, key]) => key);
+    expect(retried).toBe(lost);
+    expect(later).not.toBe(lost);
   });
 });

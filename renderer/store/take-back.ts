@@ -1,4 +1,5 @@
 import type { Refusal } from '../../shared/domain/answers.ts';
+import { MAX_UNDO } from '../../shared/domain/undo.ts';
 import type { Commander, Outcome } from './commander.ts';
 
 /** What became of taking several activities back. */
@@ -13,46 +14,51 @@ export type TakenBack = Readonly<{
   stopped: Exclude<Outcome, { kind: 'accepted' | 'refused' | 'unknown' }> | null;
 }>;
 
-export const NOTHING_BACK: TakenBack = { back: [], refused: [], unknown: [], stopped: null };
-
-/** What became of two groups, one taken back after the other. */
-export const bothBack = (one: TakenBack, next: TakenBack): TakenBack => ({
-  back: [...one.back, ...next.back],
-  refused: [...one.refused, ...next.refused],
-  unknown: [...one.unknown, ...next.unknown],
-  stopped: one.stopped ?? next.stopped,
-});
-
-/** Asked for at a time: of a thousand each would wait for the one before, and a window may have only so many under way. */
-const AT_ONCE = 25;
+/** What the outcome of one `activity.undo` command means for the activities it named. `settled`: undone or refused. */
+export function undoResult(
+  activities: readonly string[],
+  outcome: Outcome,
+): Pick<TakenBack, 'back' | 'refused'> & Readonly<{ settled: readonly string[] }> {
+  if (outcome.kind === 'refused')
+    return { back: [], refused: activities.map(() => outcome.refusal), settled: activities };
+  if (outcome.kind !== 'accepted') return { back: [], refused: [], settled: [] };
+  const { ids: back = activities, conflicts = [] } = outcome;
+  return {
+    back,
+    refused: conflicts.map(({ refusal }) => refusal),
+    settled: [...back, ...conflicts.map(({ activity }) => activity)],
+  };
+}
 
 /**
- * Takes activities back in their order. Each is checked by itself: what was changed since stays as it is, and all else goes back.
- * @param keyOf the key of each, the same until that one is settled
- * @param settled told of each of which it is known what became of it
+ * Undoes activities in the given order, with as many commands as that takes. Stops at the first unanswered command.
+ * @param keyOf the idempotency key for a list of activities, the same until they are settled
+ * @param onSettled called for each activity that was undone or refused
  */
 export async function takeBackAll(
   commander: Commander,
   activities: readonly string[],
-  keyOf: (activity: string) => string,
-  settled: (activity: string) => void,
+  keyOf: (...activities: readonly string[]) => string,
+  onSettled: (activity: string) => void,
 ): Promise<TakenBack> {
   const back: string[] = [];
   const refused: Refusal[] = [];
-  const unknown: string[] = [];
-  let stopped: TakenBack['stopped'] = null;
-  for (let at = 0; at < activities.length && stopped === null && unknown.length === 0; at += AT_ONCE) {
-    const part = activities.slice(at, at + AT_ONCE).map(async (id) => {
-      const outcome = await commander.send({ type: 'activity.undo', id }, keyOf(id));
-      return { id, outcome };
-    });
-    for (const { id, outcome } of await Promise.all(part)) {
-      if (outcome.kind === 'accepted') back.push(id);
-      else if (outcome.kind === 'refused') refused.push(outcome.refusal);
-      else if (outcome.kind === 'unknown') unknown.push(id);
-      else stopped ??= outcome;
-      if (outcome.kind === 'accepted' || outcome.kind === 'refused') settled(id);
-    }
+  for (let at = 0; at < activities.length;) {
+    const ids = activities.slice(at, at + MAX_UNDO);
+    // A lone activity shares its key with its own Undo button, so the command has to be the same too.
+    const [first = ''] = ids;
+    const outcome = await commander.send(
+      { type: 'activity.undo', id: ids.length === 1 ? first : ids },
+      keyOf(...ids),
+    );
+    if (outcome.kind === 'unknown') return { back, refused, unknown: ids, stopped: null };
+    if (outcome.kind !== 'accepted' && outcome.kind !== 'refused')
+      return { back, refused, unknown: [], stopped: outcome };
+    const result = undoResult(ids, outcome);
+    back.push(...result.back);
+    refused.push(...result.refused);
+    for (const id of result.settled) onSettled(id);
+    at += result.settled.length;
   }
-  return { back, refused, unknown, stopped };
+  return { back, refused, unknown: [], stopped: null };
 }

@@ -1,11 +1,9 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { type CommandInput, Commands, type SingleInput } from '../../shared/domain/commands.ts';
+import { type CommandInput, type SingleInput } from '../../shared/domain/commands.ts';
 import type { Activity } from '../../shared/domain/model.ts';
-import { isUndoable } from '../../shared/domain/undo.ts';
 import type { Outcome } from './commander.ts';
 import { readerOf } from '../testing/activity-reader.ts';
-import { dismiss, type Done, forget, isUnderWay, takenBackBy, tellDone, undoKey, useDeeds } from './done.ts';
-import { hasInverse } from './inverse.ts';
+import { dismiss, type Done, forget, isUnderWay, tellDone, undoKey, useDeeds } from './done.ts';
 import { followOwn } from './own-activity.ts';
 import type { Reader } from './reader.ts';
 import { tellingDone } from './telling.ts';
@@ -59,8 +57,6 @@ function telling(
     {
       tell: (done) => told.push(done),
       forget: (id) => forgotten.push(id),
-      takenBackBy: (key) =>
-        key === 'taking back 1' ? ['1'] : key === 'taking back 2 and 1' ? ['2', '1'] : [],
     },
   );
   return { commander, told, forgotten, breaks: () => (works = false) };
@@ -72,16 +68,11 @@ describe('what was done', () => {
   it('is told, and nothing that was done before or by others', async () => {
     const { commander, told } = telling([filed(1)], [filed(2, 'spool.weigh', 'S-2'), filed(3)]);
     expect(await commander.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
-    await vi.waitFor(() => expect(told).toEqual([{ id: '3', did: filed(3), undo: ['3'], filed: [] }]));
+    await vi.waitFor(() => expect(told).toEqual([{ id: '3', did: filed(3), undo: ['3'] }]));
     const same = telling([filed(1)], []);
     await same.commander.send(weigh, 'key');
     await settle();
     expect(same.told).toEqual([]);
-  });
-
-  it('can be taken back, whatever it was', () => {
-    const all = Object.keys(Commands);
-    expect(all.filter((type) => !isUndoable(type) && !hasInverse(type))).toEqual([]);
   });
 
   it('is told of a new record by the id that it got, and can be taken back, too', async () => {
@@ -94,7 +85,7 @@ describe('what was done', () => {
     const made = filed(1, 'spool.create', 'S-0009');
     const { commander, told } = telling([], [made], { kind: 'accepted', id: 'S-0009' });
     await commander.send(create, 'key');
-    await vi.waitFor(() => expect(told).toEqual([{ id: '1', did: made, undo: ['1'], filed: [made] }]));
+    await vi.waitFor(() => expect(told).toEqual([{ id: '1', did: made, undo: ['1'] }]));
   });
 
   it('is told of a copy of a job that was being printed already, of which only a print changes', async () => {
@@ -141,22 +132,6 @@ describe('what was done', () => {
     const open = telling([filed(1)], [], { kind: 'unavailable' });
     await open.commander.send(undo, 'key');
     expect(open.forgotten).toEqual([]);
-  });
-
-  it('is told, and not to be taken back in turn, where other commands take something back', async () => {
-    const retired = filed(1, 'spool.retire');
-    const back = [filed(2, 'printer.restore'), filed(3, 'spool.move')];
-    const { commander, told, forgotten } = telling([retired], back);
-    const restore: CommandInput = {
-      type: 'batch',
-      commands: [
-        { type: 'printer.restore', id: 'P-1' },
-        { type: 'spool.move', id: 'S-1', printer: 'P-1' },
-      ],
-    };
-    await commander.send(restore, 'taking back 1');
-    expect(forgotten).toEqual(['1']);
-    await vi.waitFor(() => expect(told).toMatchObject([{ did: { original: retired }, undo: [] }]));
   });
 
   it('takes nothing from the command where the workstation cannot be read from', async () => {
@@ -223,19 +198,11 @@ describe('what was done with many at once', () => {
     );
   });
 
-  it('is kept as it was filed where other commands take it back', async () => {
-    const retired = [filed(1, 'spool.retire', 'S-1'), filed(2, 'spool.retire', 'S-2')];
-    const retire = batch({ type: 'spool.retire', id: 'S-1' }, { type: 'spool.retire', id: 'S-2' });
-    const { commander, told } = telling([], retired, accepted(0, 2));
-    await commander.send(retire, 'key');
-    await vi.waitFor(() => expect(told).toMatchObject([{ undo: ['2', '1'], filed: retired.toReversed() }]));
-    const back = telling(retired, [], accepted(2, 4));
-    const restore = batch({ type: 'spool.restore', id: 'S-2' }, { type: 'spool.restore', id: 'S-1' });
-    await back.commander.send(restore, 'taking back 2 and 1');
-    expect(back.forgotten).toEqual(['2', '1']);
-    await vi.waitFor(() =>
-      expect(back.told).toMatchObject([{ did: { action: 'activity.undo', count: 2 }, undo: [] }]),
-    );
+  it('counts the spools created, not the commands', async () => {
+    const create = { type: 'spool.create', filament: { id: 'F-1' }, totalMg: 1, remainingMg: 1 } as const;
+    const { commander, told } = telling([], [], accepted(0, 2));
+    await commander.send(batch(create, edit('S-1'), { ...create, count: 5 }), 'key');
+    await vi.waitFor(() => expect(told).toMatchObject([{ did: { action: 'spool.create', count: 6 } }]));
   });
 
   it('with one record is told as that, and all of it is taken back', async () => {
@@ -254,9 +221,7 @@ describe('what was done with many at once', () => {
     const { commander, told } = telling([], made, accepted(0, 2));
     await commander.send(batch(make, { ...make }), 'key');
     await vi.waitFor(() =>
-      expect(told).toEqual([
-        { id: '0–2', did: { action: make.type, count: 2 }, undo: ['2', '1'], filed: made.toReversed() },
-      ]),
+      expect(told).toEqual([{ id: '0–2', did: { action: make.type, count: 2 }, undo: ['2', '1'] }]),
     );
   });
 
@@ -323,24 +288,17 @@ describe('what is told', () => {
     forget('2');
     expect(ids()).toEqual([[], []]);
   });
-
-  it('is kept as it was filed until it is taken back', () => {
-    tellDone({ ...one(1), filed: [filed(1)] });
-    expect([...useDeeds.getState().filed.keys()]).toEqual(['1']);
-    forget('1');
-    expect(useDeeds.getState().filed.size).toBe(0);
-  });
 });
 
 describe('what is taken back with one command', () => {
   it('has one key until that is settled, and another one than a part of it', () => {
     const key = undoKey('8', '7');
-    expect([undoKey('8', '7'), takenBackBy(key)]).toEqual([key, ['8', '7']]);
+    expect(undoKey('8', '7')).toBe(key);
     expect(undoKey('7')).not.toBe(key);
     expect(isUnderWay(['7'], new Map([[key, null]]))).toBe(true);
     expect(isUnderWay(['6'], new Map([[key, null]]))).toBe(false);
     forget('8');
-    expect(takenBackBy(key)).toEqual([]);
+    expect(isUnderWay(['7'], new Map([[key, null]]))).toBe(false);
     expect(undoKey('8', '7')).not.toBe(key);
   });
 });

@@ -1,21 +1,18 @@
 /** Tells what commands did, and takes back what was done with one click. */
-import { MAX_PAGE } from '../../shared/contract/protocol.ts';
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Commander, Outcome } from './commander.ts';
-import { manyOf } from '../view/activity-together.ts';
-import { type Done, forget, takenBackBy, tellDone, undoKey } from './done.ts';
-import { hasInverse } from './inverse.ts';
+import type { Many } from '../view/activity-together.ts';
+import { type Done, forget, tellDone, undoKey } from './done.ts';
 import type { OwnDeeds } from './own-activity.ts';
 import type { Reader } from './reader.ts';
-import { takeBackAll } from './take-back.ts';
+import { takeBackAll, undoResult } from './take-back.ts';
 import type { TakenBack } from './take-back.ts';
+import { unanswered } from './unanswered.ts';
 
 type Telling = Readonly<{
   tell: (done: Done) => void;
   forget: (id: string) => void;
-  /** The activities that a command with this key takes back, if it does that. */
-  takenBackBy: (key: string) => readonly string[];
 }>;
 
 /** A commander that tells what it did, and takes back what was done with one click. */
@@ -32,7 +29,7 @@ export function tellingDone(
   commander: Commander,
   reader: Reader,
   { fromNow, filed, follow, settled }: OwnDeeds,
-  telling: Telling = { tell: tellDone, forget, takenBackBy },
+  telling: Telling = { tell: tellDone, forget },
 ): TellingCommander {
   /** How it will be found what a command did. To be called before it is sent: what it files comes behind what is there now. */
   const finderOf = (command: CommandInput): ((outcome: Accepted) => Promise<Done | null | 'unread'>) => {
@@ -54,26 +51,30 @@ export function tellingDone(
     if (did !== null) telling.tell({ id: `undo ${activities.join(' ')}`, did, undo: [] });
   };
 
+  /** Keeps each command until it is answered, so that the next window can ask about it. */
+  const sendTracked: Commander['send'] = async (command, key) => {
+    unanswered.put(key, command);
+    const outcome = await commander.send(command, key);
+    if (outcome.kind !== 'unknown') unanswered.remove(key);
+    return outcome;
+  };
+
   return {
     async send(command, key) {
-      // Asked for now: once they are back, nobody knows any more.
-      const back = command.type === 'activity.undo' ? [command.id] : telling.takenBackBy(key);
+      if (command.type === 'activity.undo') {
+        const outcome = await commander.send(command, key);
+        const result = undoResult([command.id].flat(), outcome);
+        for (const id of result.settled) telling.forget(id);
+        void tellBack(result.back);
+        return outcome;
+      }
       const find = finderOf(command);
       const sent = commander.send(command, key);
-      const told = sent.then((outcome) => {
-        if (outcome.kind === 'accepted' || outcome.kind === 'refused')
-          for (const id of back) telling.forget(id);
-        if (outcome.kind !== 'accepted') return false;
-        if (back.length === 0) return tellFound(find(outcome));
-        void tellBack(back);
-        return true;
-      });
-      // What takes something back is not what the next Ctrl+Z is for. Nobody else waits for the telling.
-      if (back.length === 0) follow(told);
+      follow(sent.then((outcome) => outcome.kind === 'accepted' && tellFound(find(outcome))));
       return sent;
     },
     async takeBack(activities) {
-      const taken = await takeBackAll(commander, activities, undoKey, telling.forget);
+      const taken = await takeBackAll({ send: sendTracked }, activities, undoKey, telling.forget);
       void tellBack(taken.back);
       return taken;
     },
@@ -109,7 +110,7 @@ async function alone(
 ): Promise<Done | null | 'unread'> {
   const found = await find((activity) => activity.action === command.type && isAbout(activity, made));
   if (found === null || found === 'unread') return found;
-  return { id: found.id, did: found, undo: [found.id], filed: hasInverse(command.type) ? [found] : [] };
+  return { id: found.id, did: found, undo: [found.id] };
 }
 
 /** @param id of a record, as the answer to a command has it */
@@ -131,43 +132,25 @@ async function together(
 ): Promise<Done | null | 'unread'> {
   if (end <= begin) return null;
   const id = `${begin}–${end}`;
+  const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
+  // Each that makes a record without naming it makes another one.
+  const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
+  if (undo.length > 1 && records.size !== 1) return { id, did: summarise(commands, undo.length), undo };
   try {
-    const takes = await undoOf(reader, commands, begin, end);
-    // Each that makes a record without naming it makes another one.
-    const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
-    if (end - begin > 1 && records.size !== 1) {
-      const [action = null, ...more] = new Set(commands.map(({ type }) => type));
-      const did = { action: more.length === 0 ? action : null, count: end - begin };
-      return { id, did: takes.filed === undefined ? did : manyOf(takes.filed), ...takes };
-    }
     // All of it was about one record: the last of it says what it was for.
     const [activity] = (await reader.page('activity', end, 1)).records;
-    return activity === undefined ? 'unread' : { id: activity.id, did: activity, ...takes };
+    return activity === undefined ? 'unread' : { id: activity.id, did: activity, undo };
   } catch {
     return 'unread';
   }
 }
 
-type Takes = Pick<Done, 'undo' | 'filed'>;
-
-/** What takes back all that was filed from `begin` to before `end`. */
-async function undoOf(
-  reader: Reader,
-  commands: readonly SingleInput[],
-  begin: number,
-  end: number,
-): Promise<Takes> {
-  const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
-  if (!commands.some(({ type }) => hasInverse(type))) return { undo };
-  const filed: Activity[] = [];
-  while (filed.length < undo.length) {
-    const { records } = await reader.page(
-      'activity',
-      end - filed.length,
-      Math.min(MAX_PAGE, undo.length - filed.length),
-    );
-    if (records.length === 0) return { undo: [] };
-    filed.push(...records);
-  }
-  return { undo, filed };
+/** @param effective how many of the commands changed something; a create always does */
+function summarise(commands: readonly SingleInput[], effective: number): Many {
+  const creates = commands.filter(({ type }) => type.endsWith('.create'));
+  const relevant = creates.length === effective ? creates : commands;
+  const [action = null, ...others] = new Set(relevant.map(({ type }) => type));
+  if (others.length > 0) return { action: null, count: effective };
+  if (action !== 'spool.create') return { action, count: effective };
+  return { action, count: creates.reduce((sum, each) => sum + ('count' in each ? (each.count ?? 1) : 1), 0) };
 }

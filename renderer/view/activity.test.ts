@@ -56,7 +56,7 @@ it('can be taken back once, and again where that was taken back', () => {
   expect(undoable([done])).toEqual(['1']);
   expect(undoable([back, done])).toEqual(['2']);
   expect(undoable([forth, back, done])).toEqual(['3', '1']);
-  expect(undoable([anActivity({ action: 'member.remove' })])).toEqual([]);
+  expect(undoable([anActivity({ action: 'member.remove', changes: [] })])).toEqual([]);
 });
 
 it('stands by days', () => {

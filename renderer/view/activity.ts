@@ -2,10 +2,9 @@
 import { bookedSince } from '../../shared/domain/booked-since.ts';
 import type { Activity, Shop } from '../../shared/domain/model.ts';
 import { isAsLeft, isOfPrints } from '../../shared/domain/rewind.ts';
-import { isUndoable } from '../../shared/domain/undo.ts';
+import { isUnchanged, isUndoable } from '../../shared/domain/undo.ts';
 import { withoutIsolates } from '../../shared/words/isolate.ts';
 import type { Words } from '../../shared/words/words.ts';
-import { hasInverse } from '../store/inverse.ts';
 import { activityWords, deedWords, type Original } from './activity-words.ts';
 import { startOfDay } from './days.ts';
 import { lastPrintOn } from './printers.ts';
@@ -98,13 +97,22 @@ export function takenBack(newestFirst: readonly Activity[]): ReadonlySet<string>
 }
 
 /** Whether somebody may try to take it back. */
-export function canUndo({ id, action }: Activity, gone: ReadonlySet<string>): boolean {
-  return (isUndoable(action) || hasInverse(action)) && !gone.has(id);
+export function canUndo(activity: Activity, gone: ReadonlySet<string>): boolean {
+  return isUndoable(activity) && !gone.has(activity.id);
 }
 
-/** Whether what was said of prints may still be taken back: most of them have gone on since. */
-export function stillStands({ action, at, changes }: Activity, shop: Shop): boolean {
-  if (!isOfPrints(action)) return true;
+/** Whether every record is still as the activity left it. */
+export function isCurrent({ changes }: Activity, shop: Shop): boolean {
+  return changes.every((change) => isUnchanged(change, shop[change.table].get(change.id)));
+}
+
+/** Whether to show the Undo button. Only a hint: the state machine decides when the command is applied. */
+export function stillStands(activity: Activity, shop: Shop): boolean {
+  const { action, at, changes } = activity;
+  if (!isOfPrints(action)) {
+    const isEdit = changes.every(({ before }) => before !== null && !('retired' in before));
+    return isEdit || isCurrent(activity, shop);
+  }
   if (!changes.every((change) => isAsLeft(change, (table, id) => shop[table].get(id)))) return false;
   if (action !== 'printer.clear') return bookedSince(changes, (id) => shop.prints.get(id)) === undefined;
   return changes.every(({ id }) => {

@@ -94,7 +94,7 @@ export function rowsOf(words: Words, { creates, changes, commands }: Planned): r
   const unnamed: SingleInput[] = [];
   for (const command of commands) {
     const id = 'id' in command ? command.id : undefined;
-    if (id !== undefined) about.set(id, [...(about.get(id) ?? []), command]);
+    if (typeof id === 'string') about.set(id, [...(about.get(id) ?? []), command]);
     else if (command.type.endsWith('.create'))
       unnamed.push(...Array<SingleInput>(countOf(command)).fill(command));
   }

@@ -42,6 +42,15 @@ export type KindName = keyof typeof RECORDS;
 export const pageOf = (record: z.ZodType) =>
   z.object({ items: z.array(record), next: text.nullable(), index: whole });
 
+const UndoConflict = z
+  .object({ activity: text, refusal: z.object({ code: text, params: z.record(text, z.unknown()) }) })
+  .meta({ id: 'UndoConflict', description: 'An activity in an undo list that was not undone, and why.' });
+
 /** What a write did: the record's id (`ids`: all of them, where there are several) and how it is now. */
 export const writtenOf = (record: z.ZodType) =>
-  z.object({ id: text, ids: z.array(text).optional(), entity: record.nullable() });
+  z.object({
+    id: text,
+    ids: z.array(text).optional(),
+    conflicts: z.array(UndoConflict).optional(),
+    entity: record.nullable(),
+  });

@@ -59,13 +59,21 @@ export type Refusal =
 
 export type RefusalCode = Refusal['code'];
 
-/**
- * `ids`: where one command made several records, all of them. `filed`: of several commands, where in the archive what
- * they did begins and ends (before the second).
- */
-export type Answer =
-  | Readonly<{ ok: true; id: Id; ids?: readonly Id[]; filed?: readonly [begin: number, end: number] }>
-  | Readonly<{ ok: false; refusal: Refusal }>;
+/** An activity in an undo list that was left in place, and why. */
+export type UndoConflict = Readonly<{ activity: Id; refusal: Refusal }>;
+
+/** The result of an accepted command. */
+export type Accepted = Readonly<{
+  id: Id;
+  /** All ids, if the command concerned several records. For an undo list: the activities undone. */
+  ids?: readonly Id[];
+  /** For a batch: the positions of its activities in the archive, end exclusive. */
+  filed?: readonly [begin: number, end: number];
+  /** For an undo list. */
+  conflicts?: readonly UndoConflict[];
+}>;
+
+export type Answer = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
 
 /** Who asked: the workstation's name, and the operator's where one was picked. */
 export type Actor = Readonly<{ operator: string; workstation: string }>;

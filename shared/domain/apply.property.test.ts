@@ -16,7 +16,6 @@ import { Tables } from './tables.ts';
 import { pacedMeta } from './testing/meta.ts';
 import { COLOURS, commandLogs, hesitantLogs, MATERIALS } from './testing/commands.ts';
 import { eventfulLogs } from './testing/one-job.ts';
-import { isUndoable } from './undo.ts';
 import { freeByColour, overdraft, recount } from './testing/recount.ts';
 
 const NAMEABLE = MATERIALS.flatMap((material) =>
@@ -362,7 +361,28 @@ function withoutPrint(shop: Tables, begun: Print | undefined): string {
 }
 
 describe('taking back', () => {
+  it('a list has the same effect as undoing its activities one by one', () => {
+    fc.assert(
+      fc.property(commandLogs, (log) => {
+        const [together, oneByOne] = [new Tables(), new Tables()];
+        const run = (shop: Tables, command: Command, index = log.length + 1) => {
+          const { answer, changes, filings } = apply(shop, command, pacedMeta(index));
+          shop.commit(changes, filings);
+          return answer;
+        };
+        for (const shop of [together, oneByOne]) log.forEach((command, n) => run(shop, command, n + 1));
+        const { length } = together.archive.activity;
+        const all = Array.from({ length }, (_, n) => String(length - n));
+        const ids = all.filter((id) => run(oneByOne, { type: 'activity.undo', id }).ok);
+        expect(run(together, { type: 'activity.undo', id: all })).toMatchObject({ ids });
+        expect(text(together)).toBe(text(oneByOne));
+      }),
+      { numRuns: fuzzRuns(300) },
+    );
+  });
+
   it('right after it gives everything as it was, and taking that back what it was then', () => {
+    const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     const undone = new Map<string, number>();
     fc.assert(
       fc.property(commandLogs, (log) => {
@@ -373,7 +393,7 @@ describe('taking back', () => {
           const { answer, changes, filings } = apply(shop, command, pacedMeta(n + 1));
           shop.commit(changes, filings);
           const activity = shop.archive.activity.at(filed);
-          if (!answer.ok || activity === undefined || !isUndoable(activity.action)) return;
+          if (!answer.ok || activity === undefined) return;
           const tried = copyOf(shop);
           const takesBack = (id: string) => {
             const back = apply(tried, { type: 'activity.undo', id }, pacedMeta(n + 2));
@@ -395,13 +415,18 @@ describe('taking back', () => {
             (change) => change.table === 'prints' && change.before === null,
           );
           const begun = shop.prints.get(begins?.id ?? '');
-          expect(withoutPrint(tried, begun)).toBe(withoutPrint(before, begun));
+          // An undone create leaves a retired or cancelled record behind.
+          const creates = activity.changes.some(
+            (change) => change.table !== 'prints' && change.before === null,
+          );
+          if (!creates) expect(withoutPrint(tried, begun)).toBe(withoutPrint(before, begun));
           if (takesBack(String(Number(activity.id) + 1))) expect(text(tried)).toBe(text(shop));
         });
       }),
-      { numRuns: fuzzRuns(600) },
+      // The fixed examples cover every command, however few random runs there are.
+      { examples, numRuns: examples.length + fuzzRuns(600) },
     );
-    const all = Object.keys(Commands).filter(isUndoable);
+    const all = Object.keys(Commands);
     expect(all.filter((type) => !undone.has(type))).toEqual([]);
   });
 });
@@ -447,5 +472,5 @@ const EVERY_END = Object.entries({
   'job.finish': 'ok notFound notOfJob invalidTransition',
   'job.fail': 'ok notFound notOfJob invalidTransition',
   'job.cancel': 'ok notFound notOfJob invalidTransition',
-  'activity.undo': 'ok notFound notUndoable changedSince slotTaken',
+  'activity.undo': 'ok notFound changedSince slotTaken',
 }).flatMap(([type, ends]) => ends.split(' ').map((end) => `${type} ${end}`));

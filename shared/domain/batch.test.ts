@@ -5,7 +5,6 @@ import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { CommandSchema, MAX_BATCH, MAX_MADE, type SingleCommand } from './commands.ts';
-import { isUndoable } from './undo.ts';
 import { TABLES } from './model.ts';
 import { inQueueOrder } from './queue.ts';
 import { Tables } from './tables.ts';
@@ -74,7 +73,6 @@ describe('a batch', () => {
       params: { at: 1, refusal: { code: 'insufficientStock', params: { material: 'PETG' } } },
     });
     expect(text(play)).toBe(before);
-    expect(isUndoable('batch')).toBe(false);
   });
 
   it('has a limit, and holds no other batch', () => {

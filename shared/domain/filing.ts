@@ -24,7 +24,7 @@ export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }
       id: String(draft.filedSoFar('activity') + 1),
       note: command.type === 'spool.weigh' ? command.note : '',
       operator: actor.operator,
-      undoes: command.type === 'activity.undo' ? command.id : null,
+      undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
       workstation: actor.workstation,
     },
   });

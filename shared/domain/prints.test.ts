@@ -272,7 +272,7 @@ describe('taking back', () => {
     expect(play.printer('P1').note).toBe('Hot end swapped');
   });
 
-  it('is refused where something else came after, and for what made a record', () => {
+  it('is refused where something else came after, and for an unknown activity', () => {
     const play = shop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 * G });
     const weighing = last(play);
     play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 400 * G });
@@ -280,8 +280,6 @@ describe('taking back', () => {
       code: 'changedSince',
       params: { kind: 'spool', id: 'S1' },
     });
-    play.do(job('A'));
-    expect(code(play.refusal({ type: 'activity.undo', id: last(play) }))).toBe('notUndoable');
     expect(code(play.refusal({ type: 'activity.undo', id: '9999' }))).toBe('notFound');
   });
 

@@ -34,7 +34,7 @@ export const isOfPrints = (action: string) => OF_PRINTS.has(action);
 
 /** Whether it made a job over, or no longer so. */
 export const isOfAnEnd = ({ changes }: Activity) =>
-  changes.some(({ table, after }) => table === 'jobs' && after !== null && 'completedAt' in after);
+  changes.some(({ table, before }) => table === 'jobs' && before !== null && 'completedAt' in before);
 
 /** Null: all of it is as if it had never been said. */
 export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | null {

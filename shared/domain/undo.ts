@@ -1,44 +1,47 @@
 /**
- * Takes back what somebody did: every record that it changed has to be as it left it. An edit, a move or a weighing goes
- * back by the rule that a user would meet who changed it by hand; what was said of prints: `rewind.ts`.
+ * Undoes an activity, provided that every record it changed is still as it left it. Changes are reverted through the
+ * ordinary command handlers, so an undo passes the same checks as a manual change. Print events are in `rewind.ts`.
  */
-import type { z } from 'zod';
+import { z } from 'zod';
 import { type ActivityChange, field, leftAs, same } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { ENTITIES } from './entities.ts';
-import { editFilament } from './filaments.ts';
+import { editFilament, restoreFilament, retireFilament } from './filaments.ts';
 import { editJob } from './jobs.ts';
 import type { Activity, Job, Print, Printer } from './model.ts';
 import { plannedNow, rebook, weighedMg } from './weighed.ts';
-import { editPrinter } from './printers.ts';
+import { editPrinter, restorePrinter, retirePrinter } from './printers.ts';
+import { cancelJob } from './prints.ts';
 import { isOfAnEnd, isOfPrints, rewind } from './rewind.ts';
-import { accept, ById, command, type CommandDefinition, edit, refuse } from './rule.ts';
-import { editSpool, moveSpool, setWeight, weighSpool } from './spools.ts';
-import type { Id } from './text.ts';
+import { accept, command, type CommandDefinition, edit, refuse } from './rule.ts';
+import { editSpool, moveSpool, restoreSpool, retireSpool, setWeight, weighSpool } from './spools.ts';
+import { Id } from './text.ts';
 
-/** The commands that can be undone. */
-const UNDOABLE: ReadonlySet<string> = new Set([
-  'filament.edit',
-  'spool.edit',
-  'spool.weigh',
-  'spool.move',
-  'printer.edit',
-  'printer.maintain',
-  'job.edit',
-  'job.move',
-  'job.hold',
-  'activity.undo',
-  'printer.clear',
-  'job.start',
-  'job.changeSpool',
-  'job.finish',
-  'job.fail',
-  'job.cancel',
-]);
+/** The most activities in one undo list. */
+export const MAX_UNDO = 200;
+/** An undo list stops after activities with this many records in total, so that it cannot stall the event loop. */
+export const MAX_UNDO_RECORDS = 1_000;
 
-/** Whether such an activity can be taken back at all. */
-export const isUndoable = (action: string) => UNDOABLE.has(action);
+const Undo = z.object({
+  id: z
+    .union([
+      Id,
+      z.array(Id).min(1, 'must not be empty').max(MAX_UNDO, `must be at most ${MAX_UNDO} activities`),
+    ])
+    .meta({
+      description:
+        'An activity, or a list to undo in order (newest first). For a list, the response has the undone activities in ' +
+        `"ids" and the refused ones in "conflicts". It stops after ${MAX_UNDO_RECORDS} records; send the rest again.`,
+    }),
+});
+
+/** False for membership events, which change no records. */
+export const isUndoable = ({ changes }: Activity) => changes.length > 0;
+
+/** Whether `record` exists and still has the values that `change` gave it. */
+export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
+  record !== undefined && leftAs(change).every(([name, value]) => same(field(record, name), value));
 
 type Filed = (activity: Id) => Activity | undefined;
 
@@ -53,16 +56,17 @@ function firstDone(activity: Activity, filed: Filed): string {
   return first.action;
 }
 
-export const undoActivity = command(ById, (draft, { id }, meta) => {
+export const undoActivity = command(Undo, (draft, { id }, meta) => {
+  if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
   const filed: Filed = (one) => draft.filed('activity', one);
   const activity = filed(id);
   if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
   const done = firstDone(activity, filed);
-  if (!isUndoable(done)) return refuse({ code: 'notUndoable', params: { activity: id } });
+  if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
   if (isOfPrints(done)) return rewind(draft, activity, meta) ?? accept(id);
-  // An edit of the copies may have ended a job.
+  // A job also ends when its copies are reduced or its creation is undone.
   if (isOfAnEnd(activity)) return rewindEdit(draft, activity, meta) ?? accept(id);
-  return takeBackAll(draft, activity, meta) ?? accept(id);
+  return revertAll(draft, activity, done, meta) ?? accept(id);
 });
 
 /** `rewind` moves copies by their difference, so the same edit must not be undone twice. */
@@ -74,8 +78,13 @@ function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null
   return rewind(draft, activity, meta);
 }
 
-/** Null: all of it went back. */
-function takeBackAll(draft: Draft, { id, changes }: Activity, meta: Meta): Answer | null {
+/**
+ * Returns the refusal, or null if every change was reverted.
+ * @param action the command at the start of the undo chain
+ */
+function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): Answer | null {
+  const changes =
+    action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
   // What a scale told of a print may be another spool's by now, or was said to be less.
   const [spool, print] = (['spools', 'prints'] as const).map((of) =>
     changes.find(({ table }) => table === of),
@@ -84,29 +93,66 @@ function takeBackAll(draft: Draft, { id, changes }: Activity, meta: Meta): Answe
   if (spool && running && (running.spool !== spool.id || weighedMg(running) < bookedBy(print)))
     return refuse({ code: 'changedSince', params: { kind: 'print', id: running.id } });
   for (const change of changes) {
-    const refusal = takeBack(draft, id, change, meta);
-    if (refusal !== null) return refusal;
+    const { table, id } = change;
+    const record = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
+    if (!isUnchanged(change, record))
+      return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
+  }
+  for (const change of changes.toSorted((a, b) => phaseOf(a) - phaseOf(b))) {
+    const answer = revert(draft, activity.id, change, meta);
+    if (!answer.ok) return answer;
   }
   return null;
+}
+
+/** Whether reverting the change takes its record out of use. Records are never deleted. */
+const removesRecord = ({ before }: ActivityChange) => before === null || before.retired === true;
+
+/** A filament that was created together with spools stays if other spools use it by now. */
+function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[]): readonly ActivityChange[] {
+  const spools = changes.filter(({ table }) => table === 'spools');
+  const isShared = changes.some(
+    (change) =>
+      change.table === 'filaments' &&
+      removesRecord(change) &&
+      (draft.get('filaments', change.id)?.spools ?? 0) > spools.length,
+  );
+  return isShared ? spools : changes;
+}
+
+/** Spools refer to filaments and printers, so those are restored first and retired last. */
+function phaseOf(change: ActivityChange): number {
+  if (change.table !== 'filaments' && change.table !== 'printers') return 0;
+  return removesRecord(change) ? 1 : -1;
 }
 
 /** What a weighing booked on a print. */
 const bookedBy = ({ before, after }: ActivityChange) =>
   Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
 
-function takeBack(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): Answer | null {
-  const { table, id, before, after } = change;
-  if (before === null || after === null) return null;
-  const now = draft.get(table, id) ?? (table === 'jobs' ? draft.filed(table, id) : undefined);
-  if (now === undefined || leftAs(change).some(([name, value]) => !same(field(now, name), value)))
-    return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
-  const answer = inverse(draft, activity, change, before, meta);
-  return answer.ok ? null : answer;
+const LIFECYCLE = {
+  filaments: { retire: retireFilament, restore: restoreFilament },
+  spools: { retire: retireSpool, restore: restoreSpool },
+  printers: { retire: retirePrinter, restore: restorePrinter },
+} as const;
+
+function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): Answer {
+  const { table, id, before } = change;
+  if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
+  if (table !== 'jobs' && table !== 'prints') {
+    const { retire, restore } = LIFECYCLE[table];
+    if (removesRecord(change)) return retire.handle(draft, { id }, meta);
+    if (before?.retired === false) {
+      const restored = restore.handle(draft, { id }, meta);
+      if (!restored.ok) return restored;
+    }
+  }
+  return revertFields(draft, activity, change, before ?? {}, meta);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function inverse(
+function revertFields(
   draft: Draft,
   activity: Id,
   { table, id }: ActivityChange,

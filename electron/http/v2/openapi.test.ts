@@ -95,6 +95,7 @@ describe('the description', () => {
       'Reason',
       'Spool',
       'Stock',
+      'UndoConflict',
       'WaitingJob',
     ]);
     const text = JSON.stringify(document);

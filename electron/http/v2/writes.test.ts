@@ -176,7 +176,7 @@ describe('a refusal by a rule', () => {
     ['/jobs', { file: 'a', weightMg: 1 }, 422, 'noMaterial', {}],
     ['/jobs/J1/finish', {}, 422, 'invalidTransition', { job: 'J1', from: 'Queued', to: 'Done' }],
     ['/spools/S1/move', { printer: 'P1', slot: 2 }, 422, 'noSuchSlot', { printer: 'P1', slots: 1 }],
-    ['/activity/1/undo', {}, 422, 'notUndoable', { activity: '1' }],
+    ['/activity/1/undo', {}, 409, 'inUse', { kind: 'printer', id: 'P1', by: 'jobs' }],
   ])('of %s %j is %i %s', async (path, body, status, code, params) => {
     const before = recordsOf(served);
     const answer = await post(path, body);
@@ -199,6 +199,14 @@ describe('a refusal by a rule', () => {
     const undo = served.solo.shop.archive.activity.length;
     await write(served, 'PATCH', '/spools/S2', { note: 'b' });
     expect(await post(`/activity/${undo}/undo`)).toMatchObject(problem(409, { code: 'changedSince' }));
+  });
+
+  it('in an undo list is reported per activity', async () => {
+    const last = String(served.solo.shop.archive.activity.length);
+    expect(await post('/commands', { type: 'activity.undo', id: [last, '1'] })).toMatchObject({
+      status: 200,
+      body: { ids: [last], conflicts: [{ activity: '1', refusal: { code: 'inUse', params: { id: 'P1' } } }] },
+    });
   });
 
   it('of one of several is the same, with which one it was', async () => {

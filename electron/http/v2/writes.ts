@@ -64,9 +64,14 @@ function leadOf(command: CommandInput): CommandType {
 /** What is answered to a command that was carried out. @throws Refused where a rule forbids it */
 export function answerOf(shop: State, command: CommandInput, answer: Answer) {
   if (!answer.ok) throw refusedBy(answer.refusal);
-  const { id, ids } = answer;
+  const { id, ids, conflicts } = answer;
   const kind = kindOf(leadOf(command));
-  const body = { id, ...(ids === undefined ? {} : { ids }), entity: recordOf(shop, kind, id) ?? null };
+  const body = {
+    id,
+    ...(ids && { ids }),
+    ...(conflicts && { conflicts }),
+    entity: recordOf(shop, kind, id) ?? null,
+  };
   const isNew = command.type !== 'batch' && CREATES.has(command.type);
   return {
     body,

@@ -4,9 +4,8 @@ import { Trans } from 'react-i18next';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
 import { NoticeLine } from '../../parts/notice-line.tsx';
-import { useAct, useTakeBackAtOnce } from '../../store/commander-context.ts';
-import { isUnderWay, undoKey } from '../../store/done.ts';
-import { anyIsAsLeft, hasInverse } from '../../store/inverse.ts';
+import { useTakeBack } from '../../store/commander-context.ts';
+import { isUnderWay } from '../../store/done.ts';
 import type { RowPosition } from '../../parts/virtual-list.tsx';
 import { useWords } from '../../store/language.ts';
 import { usePendings } from '../../store/pendings.ts';
@@ -32,13 +31,9 @@ export const ActivityRow = memo(function ActivityRow({
   ...position
 }: ActivityRowProps & RowPosition) {
   const { id, at, workstation, operator } = activity;
-  const act = useAct();
-  const takeBack = useTakeBackAtOnce();
+  const takeBack = useTakeBack();
   const { t } = useWords();
-  const byOthers = hasInverse(activity.action);
-  const stands = useReplica(({ tables }) =>
-    byOthers ? anyIsAsLeft([activity], tables) : stillStands(activity, tables),
-  );
+  const stands = useReplica(({ tables }) => stillStands(activity, tables));
   const busy = usePendings(({ byKey }) => isUnderWay([id], byKey));
   const scope = `activity:${id}`;
   return (
@@ -59,9 +54,7 @@ export const ActivityRow = memo(function ActivityRow({
           kind="quiet"
           icon={<Undo2 aria-hidden size={14} />}
           title={t('activity.takeBack', { id })}
-          onClick={() =>
-            byOthers ? takeBack([activity], scope) : act({ type: 'activity.undo', id }, scope, undoKey(id))
-          }
+          onClick={() => takeBack([id], scope)}
         >
           <span className="activity-undo">{t('activity.undo')}</span>
         </BusyButton>

@@ -5,13 +5,12 @@ import type { Activity } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../parts/busy-button.tsx';
 import { idOf, VirtualList } from '../../parts/virtual-list.tsx';
 import { NoticeLine } from '../../parts/notice-line.tsx';
-import { useTakeBackAtOnce } from '../../store/commander-context.ts';
+import { useTakeBack } from '../../store/commander-context.ts';
 import { isUnderWay } from '../../store/done.ts';
-import { anyIsAsLeft } from '../../store/inverse.ts';
 import { useWords } from '../../store/language.ts';
 import { usePendings } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
-import { canUndo } from '../../view/activity.ts';
+import { canUndo, isCurrent } from '../../view/activity.ts';
 import { manyOf, manyWords } from '../../view/activity-together.ts';
 import { ActivityRow } from './activity-row.tsx';
 import { ActivityTime } from './activity-time.tsx';
@@ -61,11 +60,11 @@ export function TogetherRow({ activities, gone }: TogetherRowProps) {
 /** Takes back at once what of it can be and was not; gone where there is no such thing. */
 function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scope: string }>) {
   const { t } = useWords();
-  const takeBack = useTakeBackAtOnce();
-  const left = activities.filter(({ id }) => !gone.has(id));
+  const takeBack = useTakeBack();
+  const left = activities.filter((activity) => canUndo(activity, gone));
   const ids = left.map(({ id }) => id);
   const busy = usePendings(({ byKey }) => isUnderWay(ids, byKey));
-  const canUndoAny = useReplica(({ tables }) => anyIsAsLeft(left, tables));
+  const canUndoAny = useReplica(({ tables }) => left.some((activity) => isCurrent(activity, tables)));
   if (!canUndoAny && !busy) return null;
   return (
     <BusyButton
@@ -73,7 +72,7 @@ function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scop
       kind="quiet"
       icon={<Undo2 aria-hidden size={14} />}
       title={t('activity.takeBackAll', { first: ids.at(-1) ?? '', last: ids[0] ?? '' })}
-      onClick={() => takeBack(left, scope)}
+      onClick={() => takeBack(ids, scope)}
     >
       {t('activity.undoAll')}
     </BusyButton>
