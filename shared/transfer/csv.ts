@@ -80,7 +80,10 @@ export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow
   }
   let [start, line, size] = [0, 1, CHUNK_LENGTH];
   while (start < all.length) {
-    const [chunkStart, chunkEnd] = [start, start + size];
+    const chunkStart = start;
+    // End at a line break if possible: a chunk that ends inside quotes has to be parsed twice.
+    const wholeLines = size > MAX_ROW ? 0 : all.slice(start, start + size).lastIndexOf('\n') + 1;
+    const chunkEnd = start + (wholeLines || size);
     const { records, error } = parseChunk(all.slice(start, chunkEnd), between);
     for (const cells of records) {
       const { starts, end } = locateCells(all, start, cells);
@@ -116,22 +119,26 @@ const CHUNK_ROWS = 256;
 const isBreak = (character: string | undefined) => character === '\n' || character === '\r';
 
 /** Returns the records before the first syntax error, and that error. */
-function parseChunk(chunk: string, delimiter: Delimiter) {
-  const records: string[][] = [];
+function parseChunk(
+  chunk: string,
+  delimiter: Delimiter,
+  to = CHUNK_ROWS,
+): { records: string[][]; error: CsvError | null } {
   try {
-    parse(chunk, {
+    const options = {
       delimiter,
       record_delimiter: ['\r\n', '\n', '\r'],
       relax_column_count: true,
-      to: CHUNK_ROWS,
       raw: true,
-      // `raw` wraps each record, which the library's types do not reflect.
-      on_record: (wrapped: unknown) => void records.push((wrapped as { record: string[] }).record),
-    });
-    return { records, error: null };
+      to,
+    };
+    // `raw` adds the consumed text to errors. It also wraps each record, which the library's types do not reflect.
+    const parsed = parse(chunk, options) as unknown as { record: string[] }[];
+    return { records: parsed.map(({ record }) => record), error: null };
   } catch (error) {
-    if (error instanceof CsvError) return { records, error };
-    throw error;
+    if (!(error instanceof CsvError)) throw error;
+    const valid = Number(error['records']);
+    return { records: valid > 0 ? parseChunk(chunk, delimiter, valid).records : [], error };
   }
 }
 
