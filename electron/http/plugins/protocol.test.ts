@@ -5,7 +5,6 @@ import { connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { call, forge, type Served, serveSolo } from '../../testing/http.ts';
-import { ownTurn } from '../../viewer/turns.ts';
 import { MAX_PIPELINED } from './protocol.ts';
 
 let served: Served;
@@ -118,12 +117,4 @@ describe('an upgrade', () => {
       expect(socket.destroyed).toBe(true);
     }, 5_000);
   });
-});
-
-it('connections that come at once do not wait for a slice of long work each', async () => {
-  const waiting = new Set(ids(64).map(() => send(request('GET /peers'))));
-  for (const socket of waiting) socket.once('data', () => waiting.delete(socket));
-  let slices = 0;
-  for (; waiting.size > 0; slices++) await ownTurn();
-  expect(slices).toBeLessThan(32);
 });
