@@ -38,8 +38,8 @@ function SinceWhen({ printer }: Readonly<{ printer: Doing }>) {
     <span className="printer-since">
       <Trans
         t={t}
-        i18nKey="printers.lasting"
-        components={{ word: <span className="sr-only" />, since: <Since at={at} /> }}
+        i18nKey={printer.print === null ? 'printers.lasting' : 'printers.elapsed'}
+        components={{ since: <Since at={at} /> }}
       />
     </span>
   );

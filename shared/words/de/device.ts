@@ -1,14 +1,14 @@
 export const device = {
-  title: 'PrintRaft: welches Gerät ist das?',
-  heading: 'Dieses Gerät ist noch nicht eingelassen',
+  title: "PrintRaft: Gerät verbinden",
+  heading: "Dieses Gerät hat noch keinen Zugriff",
   explained:
-    'Dieser Arbeitsplatz lässt Geräte herein, die er kennt. Am Arbeitsplatz {{command}} ausführen und die Adresse, die dort erscheint, hier öffnen; oder ihren Token einfügen.',
+    "Nur registrierte Geräte können sich verbinden. Am Arbeitsplatz {{command}} ausführen und den angezeigten Link auf diesem Gerät öffnen oder den Token unten einfügen.",
   token: 'Token',
-  submit: 'Dieses Gerät einlassen',
-  noScript: 'Diese Seite braucht JavaScript, wie die Konsole auch.',
-  moment: 'Einen Moment.',
+  submit: "Dieses Gerät verbinden",
+  noScript: "PrintRaft benötigt JavaScript.",
+  moment: "Wird verbunden …",
   silent: 'Der Arbeitsplatz antwortet nicht.',
   unknown:
-    'Der Token gehört zu keinem Gerät, das dieser Arbeitsplatz kennt. Am Arbeitsplatz printraft devices add NAME ausführen und die Adresse, die dort erscheint, hier öffnen.',
-  tooMany: 'Von hier kamen zu viele falsche Token: eine Minute warten.',
+    "Der Token ist ungültig. Am Arbeitsplatz printraft devices add NAME ausführen und den angezeigten Link auf diesem Gerät öffnen.",
+  tooMany: "Zu viele Fehlversuche. In einer Minute noch einmal versuchen.",
 };

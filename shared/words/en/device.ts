@@ -1,15 +1,15 @@
 /** The page of a browser on the LAN that is not let in yet. */
 export const device = {
-  title: 'PrintRaft: who is this device?',
-  heading: 'This device is not let in yet',
+  title: "PrintRaft: connect this device",
+  heading: "This device does not have access yet",
   explained:
-    'This workstation lets in devices that it knows. At the workstation run {{command}}, and open the address that it prints, here; or paste its token.',
+    "Only registered devices can connect. Run {{command}} on the workstation, then open the link it prints on this device, or paste the token below.",
   token: 'Token',
-  submit: 'Let this device in',
-  noScript: 'This page needs JavaScript, as the console does.',
-  moment: 'One moment.',
-  silent: 'The workstation does not answer.',
+  submit: "Connect this device",
+  noScript: "PrintRaft requires JavaScript.",
+  moment: "Connecting…",
+  silent: "The workstation is not responding.",
   unknown:
-    'The token is of no device that this workstation knows. At the workstation run printraft devices add NAME, and open the address that it prints, here.',
-  tooMany: 'Too many wrong tokens came from here: wait a minute.',
+    "This token is not valid. Run printraft devices add NAME on the workstation, then open the link it prints on this device.",
+  tooMany: "Too many failed attempts. Try again in a minute.",
 } as const;
