@@ -33,7 +33,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
   await shop.start(3);
   await write('w2', 2 * DIGEST_ENTRIES);
 
-  await until('a look at what differs', () => Promise.resolve(/had come to differ/.test(shop.stderr(3))));
+  await until('a look at what differs', () => Promise.resolve(/no longer matched/.test(shop.stderr(3))));
   const shown = async (number: number) => {
     const client = new Client(shop.url(number));
     try {
@@ -57,7 +57,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
   await shop.start(3);
   await write('w3', 2 * DIGEST_ENTRIES);
   expect(await shop.process(3).ended).toMatchObject({ code: 1 });
-  expect(shop.stderr(3)).toMatch(/again, within a day: this computer's memory is at fault/);
+  expect(shop.stderr(3)).toMatch(/twice within a day\. This points to faulty memory/);
 });
 
 /** Rewrites the log so that one change in it says something else; all checksums are in order. */

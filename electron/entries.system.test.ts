@@ -170,7 +170,7 @@ describe('npm run node', () => {
     }
     const before = await contentsOf(data);
     expect(await sentenceOf(found('Southside'))).toBe(
-      `${data} already holds the shop "Northside": leave --found out to go on with it, or choose another --data for a new shop.`,
+      `${data} already holds the shop "Northside": omit --found to use it, or choose another --data for a new shop.`,
     );
     expect(await contentsOf(data)).toEqual(before);
     const goesOn = started('headless', ['--data', data, ...args]);
@@ -206,7 +206,7 @@ describe('a data directory', () => {
     await writeFile(data, 'somebody wrote this');
     const { args } = await places();
     expect(await sentenceOf(started('headless', ['--data', data, '--found', 'A', ...args]))).toBe(
-      `The data folder ${data} cannot be used: a file is in its place.`,
+      `The data folder ${data} cannot be used: a file with that name exists.`,
     );
     expect(await readFile(data, 'utf8')).toBe('somebody wrote this');
   });
@@ -236,7 +236,7 @@ describe('a data directory', () => {
     await writeFile(join(data, 'records', 'snapshots', '3-1.snap'), `${head}\nbody\nend\n`);
     const before = await contentsOf(data);
     expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toMatch(
-      /written by a newer PrintRaft/,
+      /written by a newer version of PrintRaft/,
     );
     expect(await contentsOf(data)).toEqual(before);
   });
@@ -257,7 +257,7 @@ describe('a data directory', () => {
 
     const again = started('headless', ['--data', data, ...args]);
     await again.said(/A · /);
-    await again.said(/ has a line that does not match its checksum .* What was found lies in .*damaged/);
+    await again.said(/ has a line that does not match its checksum .* The damaged files are in .*damaged/);
     await until('a written printer', async () => (await addPrinter(url, 'P4')) === 201);
     expect(await printers(url)).toMatchObject([{ id: 'P1' }, { id: 'P4' }]);
     expect(await again.kill('SIGTERM')).toEqual({ code: 0, signal: null });
@@ -275,7 +275,7 @@ describe('a data directory', () => {
     await rm(join(data, 'shop.json'));
     const before = await contentsOf(data);
     expect(await sentenceOf(started('headless', ['--data', data, '--found', 'New', ...args]))).toBe(
-      `${data} holds the records of a shop, but not its shop.json, which says of which: put that back, or choose another --data.`,
+      `${data} contains shop data, but shop.json is missing: restore it, or choose another --data.`,
     );
     expect(await contentsOf(data)).toEqual(before);
   });
@@ -294,7 +294,7 @@ describe('a data directory', () => {
     await rm(join(own, 'records'), { recursive: true });
     await cp(join(foreign, 'records'), join(own, 'records'), { recursive: true });
     expect(await sentenceOf(started('headless', ['--data', own, ...args]))).toBe(
-      `The records in ${own} are those of another shop ("Foreign") than its shop.json says ("Own"): put back the ones that belong together.`,
+      `The data in ${own} belongs to another shop ("Foreign"), not the one in shop.json ("Own"): restore the matching files.`,
     );
   });
 
@@ -306,7 +306,7 @@ describe('a data directory', () => {
     await writer.kill('SIGTERM');
     await rm(join(data, 'records'), { recursive: true });
     expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toBe(
-      `The records in ${data} are gone: this workstation must join the shop anew, as a new one.`,
+      `The data in ${data} is missing: this workstation must rejoin the shop as a new one.`,
     );
   });
 });
@@ -318,7 +318,7 @@ describe('a port', () => {
     const [link] = await freePorts(1);
     const args = ['--data', data, '--found', 'A', '--http', at(taken), '--link', at(link!)];
     expect(await sentenceOf(started('headless', args))).toBe(
-      `Port ${taken} on 127.0.0.1 is taken by another program; choose another with --http HOST:PORT.`,
+      `Port ${taken} on 127.0.0.1 is in use by another program; choose another with --http HOST:PORT.`,
     );
     expect(await contentsOf(data)).toEqual(new Map());
   });
@@ -329,7 +329,7 @@ describe('a port', () => {
     const [http] = await freePorts(1);
     const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', at(taken)];
     expect(await sentenceOf(started('headless', args))).toBe(
-      `Cannot listen for other workstations on ${at(taken)}: the port is taken by another program; choose another with --link HOST:PORT.`,
+      `Cannot listen for other workstations on ${at(taken)}: the port is in use by another program; choose another with --link HOST:PORT.`,
     );
     expect(await contentsOf(data)).toEqual(new Map());
   });
@@ -383,11 +383,11 @@ describe('an identity', () => {
     }
     await rm(join(data, 'identity'), { recursive: true });
     expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toBe(
-      `The identity in ${join(data, 'identity')} is gone: put back the right one, or join the shop anew, as a new workstation.`,
+      `The identity in ${join(data, 'identity')} is missing: restore it, or rejoin the shop as a new workstation.`,
     );
     await cp(join(other, 'identity'), join(data, 'identity'), { recursive: true });
     expect(await sentenceOf(started('headless', ['--data', data, ...args]))).toMatch(
-      /^The identity in .* is that of "n-.*" and not of "n-.*": put back the right one, /,
+      /^The identity in .* belongs to "n-.*", not "n-.*": restore the correct one, /,
     );
   });
 
@@ -477,9 +477,13 @@ describe('a cluster file', () => {
     const before = await contentsOf(data);
     const other = await clusterFile();
     const node = started('headless', ['--data', data, '--cluster', other.path, '--node', 'a']);
-    expect(await sentenceOf(node)).toMatch(/ already belongs to "a" of the shop "Two", which is not what /);
+    expect(await sentenceOf(node)).toMatch(
+      / already belongs to "a" of the shop "Two", which does not match /,
+    );
     const wrong = started('headless', ['--data', data, '--cluster', path, '--node', 'b']);
-    expect(await sentenceOf(wrong)).toMatch(/ already belongs to "a" of the shop "Two", which is not what /);
+    expect(await sentenceOf(wrong)).toMatch(
+      / already belongs to "a" of the shop "Two", which does not match /,
+    );
     expect(await contentsOf(data)).toEqual(before);
   });
 

@@ -42,12 +42,12 @@ describe('what a directory belongs to', () => {
     [
       'a newer format',
       '{"format":4,"whatever":true}',
-      /was written by a newer PrintRaft: update this one\.$/,
+      /was written by a newer version of PrintRaft: please update this workstation\.$/,
     ],
     [
       'an earlier format',
       '{"format":1,"whatever":true}',
-      /is of an earlier version of PrintRaft, whose shops had no keys yet: found the shop anew /,
+      /is from an earlier version of PrintRaft that is no longer supported: create a new shop /,
     ],
   ])('that holds %s is refused in one sentence that names the file', async (_what, text, says) => {
     await writeFile(join(directory, 'shop.json'), text);

@@ -35,7 +35,7 @@ describe('a disk', () => {
     if (mayMount) mount(data, 'ro,size=1m');
     else await chmod(data, 0o555);
     const { entry } = await node(data);
-    expect(await sentenceOf(entry)).toBe(`The data folder ${data} cannot be written to.`);
+    expect(await sentenceOf(entry)).toBe(`The data folder ${data} is not writable.`);
     expect(await contentsOf(data)).toEqual(new Map());
   });
 

@@ -64,7 +64,7 @@ describe.runIf(mayMakeNetworks)('a new workstation', () => {
     await until('a refusal', async () => (await joiningOf(third))?.phase === 'failed');
     expect(await joiningOf(third)).toEqual({
       phase: 'failed',
-      sentence: 'The invitation has been used as often as it allows; ask for a new one.',
+      sentence: 'The invitation has reached its usage limit; ask for a new one.',
       why: { code: 'notLetIn', params: { refusal: { code: 'usedUp' } } },
     });
     await third.manage({ action: 'joinWith', name: 'Third', invitation: text.slice(0, -7) });
@@ -108,7 +108,7 @@ describe.runIf(mayMakeNetworks)('five workstations with a key file', () => {
       await until('it waits', async () => (await joiningOf(workstation))?.phase === 'connecting');
       expect(await joiningOf(workstation)).toEqual({
         phase: 'connecting',
-        sentence: 'Waiting for a workstation of "Northside" to answer: one of them has to be on.',
+        sentence: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
         why: { code: 'answers', params: { shop: 'Northside' } },
       });
       expect(existsSync(join(workstation.data, 'shop.json'))).toBe(false);

@@ -120,7 +120,7 @@ describe('what is in the way is one sentence', () => {
     const entry = started('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--found', 'A']);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toMatch(
-      /^printraft: The console and REST answer on 127\.0\.0\.1, .* --lan-http HOST:PORT .*\.\n$/,
+      /^printraft: The web interface and REST API listen on 127\.0\.0\.1, .* --lan-http HOST:PORT .*\.\n$/,
     );
   });
 
@@ -131,7 +131,7 @@ describe('what is in the way is one sentence', () => {
     const entry = start(['--lan-http', at(lan)]);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toBe(
-      `printraft: Port ${lan} on 127.0.0.1 is taken by another program; choose another with --lan-http HOST:PORT.\n`,
+      `printraft: Port ${lan} on 127.0.0.1 is in use by another program; choose another with --lan-http HOST:PORT.\n`,
     );
     await expect(stat(join(data, 'shop.json'))).rejects.toThrow(/ENOENT/);
   });
@@ -146,7 +146,7 @@ describe('what is in the way is one sentence', () => {
     await until('an answer', async () => (await fetch(`http://${at(http)}/api/v1/jobs`)).ok);
     const list = await cli('devices', 'list');
     expect(list.code).toBe(3);
-    expect(list.stderr).toMatch(/is damaged: put a good one back/);
+    expect(list.stderr).toMatch(/is damaged: restore it from a backup/);
   });
 
   it('a variable that makes no sense', async () => {

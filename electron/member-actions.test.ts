@@ -51,7 +51,7 @@ describe('a member', () => {
     expect(await find('b', '10.0.0.2')).toMatchObject({ ok: true });
     expect(await find('b', 'fd00::3')).toMatchObject({
       code: 'notThere',
-      sentence: expect.stringContaining('b does not answer at [fd00::3]:7100.') as string,
+      sentence: expect.stringContaining('b is not responding at [fd00::3]:7100.') as string,
     });
     expect(await find('c', '10.0.0.2')).toMatchObject({ code: 'notAMember' });
     expect(submitted).toEqual([]);
@@ -90,7 +90,7 @@ describe('a member', () => {
     expect(answer).toEqual({
       ok: false,
       code: 'nameTaken',
-      sentence: 'Another workstation is called "Office".',
+      sentence: 'Another workstation is already named "Office".',
       why: { code: 'nameTaken', params: { name: 'Office' } },
     });
   });

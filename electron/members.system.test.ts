@@ -61,7 +61,7 @@ describe('printraft', () => {
     expect((await run(fresh, 'shops', 'join-with', made.text)).out).toMatch(/is now part of Northside/);
     expect((await run(member, 'members', 'rename', 'CNC-PC', 'Laser-PC')).code).toBe(0);
     expect((await run(member, 'members', 'rename', 'Laser-PC', 'Office')).err).toBe(
-      'printraft: Another workstation is called "Office".\n',
+      'printraft: Another workstation is already named "Office".\n',
     );
     expect((await run(member, 'members', 'pin', 'laser-pc')).out).toBe('Marked Laser-PC as always on.\n');
     expect(await json(member, 'members')).toMatchObject([{}, { name: 'Laser-PC', pinned: true }]);

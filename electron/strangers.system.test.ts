@@ -145,7 +145,7 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     await until('it is back', async () => (await belongs(second, 2)) && add(second, 'by the first'));
     copy.start();
     await until('the copy is told', () => isToldOfCopy(copy));
-    expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/start over here, and join the shop/);
+    expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/Start over and rejoin the shop/);
     // Each start counts up: the copy would come to be ahead of the original.
     await copy.stop();
     copy.start();

@@ -25,7 +25,7 @@ it('of the same shop are refused in a sentence, the others go on, and put back t
     const child = shop.spawn(number);
     expect(await child.ended).toMatchObject({ code: 1 });
     expect(shop.stderr(number)).toContain(
-      `The records in ${recordsOf(shop.directory(number))} are those of another workstation ("${shop.id(3 - number)}") and not of "${shop.id(number)}"`,
+      `The data in ${recordsOf(shop.directory(number))} belongs to another workstation ("${shop.id(3 - number)}"), not "${shop.id(number)}"`,
     );
   }
   await swap();

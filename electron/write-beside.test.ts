@@ -53,12 +53,12 @@ describe('a file that is written beside its place', () => {
     await mkdir(place);
     expect(await reasonOf(openBeside(place))).toBe('it is a folder');
     if (process.platform !== 'win32')
-      expect(await reasonOf(openBeside('/dev/null'))).toBe('what has this name is no file');
+      expect(await reasonOf(openBeside('/dev/null'))).toBe('it is not a regular file');
     expect(await readdir(folder)).toEqual(['spools.csv']);
   });
 
   it('that cannot be made says why', async () => {
-    expect(await reasonOf(openBeside(join(folder, 'no', 'x.csv')))).toBe('there is no such file or folder');
+    expect(await reasonOf(openBeside(join(folder, 'no', 'x.csv')))).toBe('the file or folder does not exist');
   });
 });
 
@@ -68,6 +68,6 @@ it('only what the system says has words', () => {
     fileTrouble(ENGLISH, Object.assign(new TypeError('no'), { code: 'ERR_INVALID_ARG_TYPE' })),
   ).toBeNull();
   expect(fileTrouble(ENGLISH, Object.assign(new Error('no'), { code: 'ENODEV' }))).toBe(
-    'the system says ENODEV',
+    'system error ENODEV',
   );
 });

@@ -52,9 +52,9 @@ async function takeAll(): Promise<void> {
     await shop.startAll();
     await shop.untilLed();
     await fillShop(shop.url(APP), sampleShop());
-    await take(shop, 'app-well', 'All well');
+    await take(shop, 'app-well', 'Healthy');
     await Promise.all([shop.kill(2), shop.kill(3)]);
-    await take(shop, 'app-reading-only', 'Reading only');
+    await take(shop, 'app-reading-only', 'Read-only');
     await shop.kill(APP);
     await writeFile(join(shop.directory(APP), 'shop.json'), 'damaged');
     shop.spawn(APP);

@@ -79,9 +79,9 @@ async function joining(page: Page, shop: ShopOfDays, path: string): Promise<stri
   const newcomer: RunningShop = await startShopless();
   try {
     await page.goto(newcomer.urls[0] ?? '');
-    await page.getByLabel('Name of this workstation').fill('Store');
-    await page.getByLabel('Address of a workstation').fill(`127.0.0.1:${shop.linkPort}`);
-    await page.getByRole('button', { name: 'Ask there' }).click();
+    await page.getByLabel('Workstation name').fill('Store');
+    await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.linkPort}`);
+    await page.getByRole('button', { name: 'Connect' }).click();
     await page.locator('.lobby-digits').waitFor();
     return await keep(page, path);
   } finally {

@@ -44,5 +44,5 @@ async function ready(page: Page, { stage, screen }: Scene, say: Say): Promise<vo
   if (screen === 'wall') await page.getByRole('article').first().waitFor();
   else if (stage === 'readingOnly') await page.getByRole('region', { name: say('Notice') }).waitFor();
   else if (stage === 'shopless') await page.getByRole('heading', { name: say('Join your shop') }).waitFor();
-  else await page.getByRole('link', { name: say(`Shop health: ${String(say('All well'))}`) }).waitFor();
+  else await page.getByRole('link', { name: say(`Shop health: ${String(say('Healthy'))}`) }).waitFor();
 }

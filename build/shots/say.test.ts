@@ -5,7 +5,7 @@ describe('a text in another language', () => {
   const german = sayIn('de');
 
   it('is the catalogue’s, with what is filled in as it is', () => {
-    expect(german('This cannot be taken back.')).toBe('Das lässt sich nicht zurücknehmen.');
+    expect(german('This cannot be undone.')).toBe('Das lässt sich nicht rückgängig machen.');
     expect(german('MK4S-1 is still printing J-0001.')).toBe('MK4S-1 druckt noch J-0001.');
   });
 

@@ -39,7 +39,7 @@ export function stagehand(page: Page, say: Say): Stagehand {
     item,
     press: (name) => button(name).click(),
     async menu(of, name) {
-      await button(`More for ${of}`).click();
+      await button(`More actions for ${of}`).click();
       await item(name).click();
     },
     field: (label) => page.getByRole('dialog').getByLabel(say(label), { exact: true }),

@@ -40,7 +40,7 @@ describe('writeExportFile', () => {
     const download = () => Promise.resolve(`asked ${++downloads}`);
     expect(await outcomeOf(writeExportFile(path, download))).toEqual([
       'usage',
-      `Cannot create ${path}: there is no such file or folder.`,
+      `Cannot create ${path}: the file or folder does not exist.`,
     ]);
     expect(downloads).toBe(0);
   });
@@ -56,7 +56,7 @@ describe('writeExportFile', () => {
     if (process.platform !== 'win32')
       expect(await outcomeOf(writeExportFile('/dev/null', () => Promise.resolve('x')))).toEqual([
         'usage',
-        'Cannot create /dev/null: what has this name is no file.',
+        'Cannot create /dev/null: it is not a regular file.',
       ]);
     expect(await readdir(directory)).toEqual(['folder']);
   });
@@ -84,7 +84,7 @@ it('readImportFile reports an unreadable file as a usage error', async () => {
   const directory = await emptyPlace();
   expect(await outcomeOf(readImportFile(join(directory, 'x.csv')))).toEqual([
     'usage',
-    `Cannot read ${join(directory, 'x.csv')}: there is no such file or folder.`,
+    `Cannot read ${join(directory, 'x.csv')}: the file or folder does not exist.`,
   ]);
   expect(await outcomeOf(readImportFile(directory))).toEqual([
     'usage',

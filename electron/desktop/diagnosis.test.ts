@@ -37,7 +37,7 @@ it('tells what it is, how it is, how much it keeps and what was last said', () =
     'Memory: 200 MB, of which heap 50 MB',
     'Health: degraded; 2 of 3 workstations reachable',
     'Records: printers 8, jobs 120',
-    'Finding: Something was wrong with the records of this workstation: The disk is nearly full.',
+    'Finding: A problem was found in this workstation’s data: The disk is nearly full.',
     'Last fault in the program: TypeError: x is no function',
     '2026-11-28T22:25:00.000Z The window’s page ended (crashed).',
   ])

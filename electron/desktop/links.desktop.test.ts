@@ -21,7 +21,7 @@ async function hand(data: string, link: string): Promise<void> {
 
 /** What a link handed over stands in the field, before somebody's eyes; the address keeps nothing of it. */
 async function isShownInvitation(page: Page): Promise<void> {
-  await page.getByText('An invitation was handed over.').waitFor();
+  await page.getByText('Invitation received.').waitFor();
   const text = await page.getByLabel('Invitation', { exact: true }).inputValue();
   // In groups or not: it is shorter than any real one, and stands there for the workstation to judge.
   expect(text.replaceAll('-', '')).toBe(INVITATION.replaceAll('-', ''));
@@ -51,7 +51,7 @@ it('where there is a shop already it says so, and keeps nothing of the link', as
   const { app } = await startSolo(data);
   const page = await showsConsole(app);
   await hand(data, LINK);
-  await page.getByText('This workstation belongs to A already.').waitFor();
+  await page.getByText('This workstation is already part of A.').waitFor();
   expect(await page.evaluate(() => location.hash)).toBe('#/printers');
 });
 

@@ -30,7 +30,7 @@ it('About leads to what the settings say of the app, from another screen and fro
   const isLedTo = async () => {
     await inMain(app, choose('about'));
     await hasFocus(about);
-    await button(about, 'Copy diagnosis').waitFor();
+    await button(about, 'Copy diagnostics').waitFor();
     const end = await about.evaluate((part) => part.getBoundingClientRect().bottom - innerHeight);
     expect(end).toBeLessThanOrEqual(0);
   };
@@ -46,7 +46,7 @@ it('who cannot get into a shop yet finds the version, the diagnosis and their la
   expect(await inMain(app, `${item('newJob')}.enabled`)).toBe(false);
   await inMain(app, choose('about'));
   const about = dialogOf(page, 'About PrintRaft');
-  await button(about, 'Copy diagnosis').click();
+  await button(about, 'Copy diagnostics').click();
   await about.getByText('Copied.').waitFor();
   expect(await inMain(app, `require('electron').clipboard.readText()`)).toContain('joining: idle');
   await button(about, 'Close').click();
@@ -56,7 +56,7 @@ it('who cannot get into a shop yet finds the version, the diagnosis and their la
   const inGerman = async () => (await inMain(app, `${item('newJob')}.label`)) === 'Neuer Auftrag …';
   await until('the menu in German', inGerman);
 
-  await page.getByLabel('Name einer neuen Werkstatt').fill('Halle');
+  await page.getByLabel('Name der Werkstatt').fill('Halle');
   await button(page, 'Gründen').click();
   await page.getByRole('heading', { level: 1, name: 'Drucker' }).waitFor();
   await until('the whole menu', async () => (await inMain(app, `${item('newJob')}.enabled`)) === true);

@@ -30,7 +30,7 @@ async function crashPage({ app }: SoloApp): Promise<string> {
 describe('a page that crashes', () => {
   it('comes back by itself, with the form as far as it was filled', async () => {
     const solo = await startSolo(await emptyPlace());
-    const typed = { Maker: 'Prusa', Model: 'MK4S', Note: 'half a thought' };
+    const typed = { Manufacturer: 'Prusa', Model: 'MK4S', Note: 'half a thought' };
     const before = await showsConsole(solo.app);
     await fill(await openByButton(before, 'Add printer', 'Add printer'), typed);
     expect(await crashPage(solo)).toMatch(/^app:\/\/printraft\//);
@@ -52,7 +52,7 @@ describe('a page that crashes', () => {
     expect(came).toEqual(['printraft', 'printraft', 'printraft', 'trouble']);
     await untilAdded(solo.url, 'P-1');
     const { page, reason } = await showsTrouble(solo.app);
-    expect(reason).toBe('The window failed several times within a minute.');
+    expect(reason).toBe('The window crashed several times within a minute.');
     await choose(page, 'Try again');
     await printerOf(await showsConsole(page), 'P-1').waitFor();
   });

@@ -18,7 +18,7 @@ describe('a second user of this computer, to whom the first has left no port', (
     expect(first.isRunning).toBe(true);
     const page = await showsConsole(second);
     await goTo(page, 'Shop');
-    await says(page.getByRole('main'), /REST and the console in a browser are off here\..*5100/);
+    await says(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
     const { founding } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
       founding: { members: { link: { port: number } }[] };
     };
@@ -105,7 +105,7 @@ describe('records that are gone', () => {
     await rm(join(data, 'records'), { recursive: true });
 
     const { page, reason } = await showsTrouble((await startSolo(data)).app);
-    expect(reason).toContain('are gone');
+    expect(reason).toContain('is missing');
     await choose(page, 'Start over');
     await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();
     const [former = ''] = (await readdir(data)).filter((name) => name.startsWith('former-'));
@@ -127,11 +127,13 @@ describe('records of a newer PrintRaft', () => {
 
     const { app } = await startSolo(data);
     const { page, reason } = await showsTrouble(app);
-    expect(reason).toBe(`${path} was written by a newer PrintRaft: update this one.`);
+    expect(reason).toBe(
+      `${path} was written by a newer version of PrintRaft: please update this workstation.`,
+    );
     await says(
       page.getByRole('main'),
-      /install here what the other workstations run/,
-      /What was saved is safe/,
+      /install the same version as the other workstations/,
+      /Your saved data is safe/,
     );
     expect(await readFile(path, 'utf8')).toBe(newer);
 
@@ -149,7 +151,7 @@ describe.runIf(mayMount)('a disk', () => {
     mount(data, 'ro,size=1m');
     const { app } = await startSolo(data);
     const { page, reason } = await showsTrouble(app);
-    expect(reason).toBe(`The data folder ${data} cannot be written to.`);
+    expect(reason).toBe(`The data folder ${data} is not writable.`);
     expect(await contentsOf(data)).toEqual(new Map());
     await choose(page, 'Quit');
     expect(await app.ended).toEqual({ code: 0, signal: null });
@@ -182,7 +184,7 @@ describe.runIf(mayMount)('a disk', () => {
     }
     const { reason } = await showsTrouble(page);
     expect(reason).toBe(`The disk that holds the data folder ${join(data, 'records')} is full.`);
-    await says(page.getByRole('main'), /Make room on that disk and try again/, /What was saved is safe/);
+    await says(page.getByRole('main'), /Free up space on that disk and try again/, /Your saved data is safe/);
     await makeRoom(data);
     await choose(page, 'Try again');
     await showsConsole(page);

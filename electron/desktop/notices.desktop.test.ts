@@ -43,7 +43,7 @@ it('tells of a print that another workstation called finished, and of the spool 
 
   const finished = await desktop.titled('Print finished');
   expect(finished.body).toBe('bracket.gcode on MK4S-1 (J-1)');
-  const low = await desktop.titled('Spool low');
+  const low = await desktop.titled('Spool running low');
   expect(low.body).toMatch(/^S-0001.*: 50 g of 1000 g left$/);
 });
 
@@ -56,9 +56,9 @@ it('a click on it brings the window back', async () => {
 
 it('tells that nothing can be changed and who is missing, and later that it can be again', async () => {
   await Promise.all([shop.kill(2), shop.kill(3)]);
-  const lost = await desktop.titled('Reading only');
+  const lost = await desktop.titled('Read-only');
   expect(lost.body).toContain('Workstation 2');
   expect(lost.body).toContain('Workstation 3');
   await shop.startAll();
-  await desktop.titled('Changes are possible again');
+  await desktop.titled('Changes can be saved again');
 });

@@ -51,7 +51,7 @@ it('says what went wrong, in the language that is spoken', async () => {
   const english = desk();
   english.change.mockRejectedValue(full);
   expect((await english.ask({ ask: 'change', change: { language: 'de' } })).problem).toBe(
-    'It holds until PrintRaft ends, but could not be kept: the disk is full.',
+    'This setting applies until you quit PrintRaft, but could not be saved: the disk is full.',
   );
   const german = desk(createWords({ language: 'de', locale: 'de' }));
   german.openLogs.mockRejectedValue(new SystemSaid('kein Programm dafür'));
@@ -65,7 +65,7 @@ it('does not as often as a page may ask that is in somebody else’s hands', asy
   const { ask, openLogs } = desk(ENGLISH, () => time);
   for (let n = 0; n < 100; n += 1) await ask({ ask: 'openLogs' });
   expect(openLogs).toHaveBeenCalledTimes(30);
-  expect((await ask({ ask: 'openLogs' })).problem).toMatch(/too often/);
+  expect((await ask({ ask: 'openLogs' })).problem).toMatch(/Too many requests/);
   time += 60_000;
   expect((await ask({ ask: 'openLogs' })).problem).toBeNull();
 });

@@ -70,8 +70,8 @@ describe('in the app', () => {
     await writeFile(file, 'ID,Maker,Model\nP1,Prusa,MK4S\n');
     await dialog.getByLabel('File', { exact: true }).setInputFiles(file);
     await dialog.getByText('1 printer will be added.').waitFor();
-    await dialog.getByRole('button', { name: 'Import all of it' }).click();
-    await dialog.getByText('Brought in: 1 printer added.').waitFor();
+    await dialog.getByRole('button', { name: 'Import all' }).click();
+    await dialog.getByText('Imported: 1 printer added.').waitFor();
     await dialog.getByRole('button', { name: 'Done' }).click();
     await page.getByRole('article', { name: 'Printer P1' }).waitFor();
   });
@@ -119,7 +119,7 @@ describe('in the app', () => {
     expect(await readdir(folder)).toEqual(before);
     await hand(join('gone', 'wall.csv'));
     await fromMenu('Export as CSV');
-    await page.getByText('Not saved: there is no such file or folder.').waitFor();
+    await page.getByText('Not saved: the file or folder does not exist.').waitFor();
   });
 });
 

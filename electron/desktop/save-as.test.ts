@@ -50,7 +50,7 @@ describe('a file', () => {
     place = join(folder, 'run.sh');
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'saved', name: 'run.sh.csv' });
     expect(await saveAs()(file('y'))).toMatchObject({
-      sentence: 'Not saved: run.sh.csv is there already. Choose it, or another name.',
+      sentence: 'Not saved: run.sh.csv already exists. Select it to replace it, or choose another name.',
     });
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('x');
   });
@@ -70,7 +70,7 @@ describe('a file', () => {
   it('for a folder that is gone says so', async () => {
     place = join(folder, 'gone', 'mine.csv');
     expect(await saveAs()(file('x'))).toMatchObject({
-      sentence: 'Not saved: there is no such file or folder.',
+      sentence: 'Not saved: the file or folder does not exist.',
     });
   });
 });

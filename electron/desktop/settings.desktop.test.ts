@@ -83,7 +83,7 @@ describe('what was set', () => {
     const data = await emptyPlace();
     const first = await startSolo(data);
     const page = await openSettings(first.app);
-    await page.getByRole('switch', { name: 'Finished prints' }).uncheck();
+    await page.getByRole('switch', { name: 'Print history' }).uncheck();
     await page.getByRole('radio', { name: 'Deutsch' }).check();
     const file = join(data, 'desktop', 'settings.json');
     await until('the file', async () => (await readFile(file, 'utf8').catch(() => '')).includes('"de"'));
@@ -128,8 +128,8 @@ it('the diagnosis is on the clipboard, without addresses and keys', async () => 
   const { app } = await startSolo(data);
   const page = await openSettings(app);
   await page.getByText(data, { exact: true }).waitFor();
-  await page.getByRole('link', { name: /One workstation/ }).waitFor();
-  await page.getByRole('button', { name: 'Copy diagnosis' }).click();
+  await page.getByRole('link', { name: /Single workstation/ }).waitFor();
+  await page.getByRole('button', { name: 'Copy diagnostics' }).click();
   await page.getByText('Copied.').waitFor();
   const text = String(await inMain(app, `require('electron').clipboard.readText()`));
   expect(text).toMatch(/^PrintRaft \d+\.\d+\.\d+, build /);

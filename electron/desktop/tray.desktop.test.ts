@@ -63,16 +63,16 @@ describe('the icon of an app that is one of three', () => {
 
   it('is well with all three', async () => {
     await shop.startAll();
-    const seen = await item.becomes('all well', ({ tooltip }) => /any one|may fail|well/i.test(tooltip));
+    const seen = await item.becomes('all well', ({ tooltip }) => /any one|healthy/i.test(tooltip));
     keep('well', seen);
     expect(seen.menu).toEqual([
       expect.any(String),
       '-',
-      'No jobs printing or waiting',
+      'No jobs printing or queued',
       '-',
       'Show PrintRaft',
       'New job…',
-      'Wall',
+      'Wall display',
       'Quit',
     ]);
   });
@@ -83,12 +83,12 @@ describe('the icon of an app that is one of three', () => {
       menu.some((label) => label.includes('switch on Workstation 3')),
     );
     keep('degraded', seen);
-    expect(seen.menu).toContain('Quit (the shop will then be reading only)');
+    expect(seen.menu).toContain('Quit (the shop will become read-only)');
   });
 
   it('with two gone is reading only, and waits for either', async () => {
     await shop.kill(2);
-    const seen = await item.becomes('reading only', ({ tooltip }) => tooltip.includes('Reading only'));
+    const seen = await item.becomes('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
     keep('readingOnly', seen);
     expect(seen.menu.join('\n')).toContain('switch on Workstation 2 or Workstation 3');
   });

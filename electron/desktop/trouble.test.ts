@@ -37,7 +37,7 @@ describe('the page of troubles', () => {
   it('speaks the user’s language, and says which it is', () => {
     const page = troublePage(createWords({ language: 'de', locale: 'de-AT' }), X);
     expect(page).toContain('<html lang="de-AT">');
-    expect(page).toContain('<h1>PrintRaft kann nicht weiterarbeiten</h1>');
+    expect(page).toContain('<h1>PrintRaft wurde angehalten</h1>');
     expect(page).toContain('>Noch einmal versuchen</a>');
   });
 

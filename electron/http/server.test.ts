@@ -50,7 +50,7 @@ describe('listening', () => {
     const { port } = await serve(null);
     const second = start('127.0.0.1', port);
     await expect(second).rejects.toBeInstanceOf(PortTakenError);
-    await expect(second).rejects.toThrow(`Port ${port} on 127.0.0.1 is taken by another program.`);
+    await expect(second).rejects.toThrow(`Port ${port} on 127.0.0.1 is in use by another program.`);
   });
 
   it.each(['0.0.0.0', '::', '192.168.1.5', 'printraft.local', 'constructor', ''])(

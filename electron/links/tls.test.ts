@@ -64,7 +64,7 @@ describe('links over TLS listen and dial', () => {
     const second = linksAt(address);
     await expect(second.start(silent)).rejects.toMatchObject({
       name: 'LinkListenError',
-      message: `Cannot listen for other workstations on 127.0.0.1:${address.port}: the port is taken by another program.`,
+      message: `Cannot listen for other workstations on 127.0.0.1:${address.port}: the port is in use by another program.`,
     });
     await Promise.all([first.stop(), second.stop()]);
     const third = linksAt(address);

@@ -239,7 +239,7 @@ describe('somebody who wants in', () => {
     await expect(dialJoin(at, await selfMade(), quiet)).rejects.toThrow(JoinDialError);
     await shut.links.stop();
     await expect(dialJoin(at, await selfMade(), quiet)).rejects.toThrow(
-      `No workstation lets anybody in at 127.0.0.1:${at.port}: nobody answers there, or something else does.`,
+      `Could not connect to a workstation at 127.0.0.1:${at.port}: no response from PrintRaft.`,
     );
   });
 });

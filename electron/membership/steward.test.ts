@@ -218,7 +218,7 @@ describe('The leader', () => {
     shop.pass(1_000);
     expect(shop.raised).toEqual([]);
     expect(shop.steward.reasons.map(({ sentence }) => sentence)).toContain(
-      'What is new in this version waits for C: update PrintRaft there',
+      'Update PrintRaft on C to enable this version’s new features',
     );
     shop.known.set('C', RULES_VERSION);
     shop.pass(250);

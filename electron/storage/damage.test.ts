@@ -203,7 +203,7 @@ describe('damage', () => {
     await flip(file!, (await stat(file!)).size - 20, 1);
     const before = await contents(directory);
     await expect(openStorage(directory, small)).rejects.toThrow(VoteLostError);
-    await expect(openStorage(directory, small)).rejects.toThrow(/needs a new identity/);
+    await expect(openStorage(directory, small)).rejects.toThrow(/with a new identity/);
     expect(await contents(directory)).toEqual(before);
   });
 
@@ -319,7 +319,7 @@ describe('files of a newer program', () => {
     await write(directory);
     const before = await contents(directory);
     await expect(openStorage(directory, small)).rejects.toThrow(NewerFormatError);
-    await expect(openStorage(directory, small)).rejects.toThrow(/newer PrintRaft: please update/);
+    await expect(openStorage(directory, small)).rejects.toThrow(/newer version of PrintRaft: please update/);
     expect(await contents(directory)).toEqual(before);
   });
 });
@@ -330,6 +330,8 @@ describe('a place that cannot be used', () => {
     await writeFile(join(directory, 'file'), '');
     const opening = openStorage(join(directory, 'file', 'data'), small);
     await expect(opening).rejects.toThrow(StorageError);
-    await expect(opening).rejects.toThrow(/^The data folder .* cannot be used: a file is in its place\.$/);
+    await expect(opening).rejects.toThrow(
+      /^The data folder .* cannot be used: a file with that name exists\.$/,
+    );
   });
 });

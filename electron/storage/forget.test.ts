@@ -46,7 +46,7 @@ it('nothing is left but term and vote, and the mark that everything has to come 
   const opened = await using(directory);
   expect(opened).toMatchObject({ snapshot: null, entries: [], damaged: true });
   expect(opened.hardState).toEqual({ ...hard(3, 'b'), othersVote: true });
-  const told = `${troubleWords(ENGLISH, FINDING)} What was here lies in ${join(directory, 'diverged')}.`;
+  const told = `${troubleWords(ENGLISH, FINDING)} The previous data is in ${join(directory, 'diverged')}.`;
   expect(opened.findings).toMatchObject([{ message: told }]);
 });
 

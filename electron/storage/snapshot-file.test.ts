@@ -53,5 +53,5 @@ it('gives up a line that is longer than any of ours', async () => {
   const path = join(await emptyDirectory(), 'snapshot');
   await write(path, ['x'.repeat(17 * KB * KB), 'and more']);
   await expect(read(path)).rejects.toThrow(DamagedSnapshotError);
-  await expect(read(path)).rejects.toThrow(/a line without an end/);
+  await expect(read(path)).rejects.toThrow(/an unterminated line/);
 });

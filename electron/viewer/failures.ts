@@ -6,5 +6,5 @@ export function failureOf(error: unknown): Failure {
   if (error instanceof Unavailable) return { code: 'unavailable', message: error.message };
   if (error instanceof UnknownOutcome) return { code: 'unknownOutcome', message: error.message };
   if (error instanceof KeyReused) return { code: 'badRequest', message: `params.key: ${error.message}` };
-  return { code: 'internal', message: 'The workstation failed to carry this out.' };
+  return { code: 'internal', message: 'An internal error occurred on the workstation.' };
 }

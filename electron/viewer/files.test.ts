@@ -87,8 +87,8 @@ describe('a file is looked at', () => {
     ['with a wrong cell', 'ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n', { line: 2, column: 'Slots' }],
     ['that is no CSV', 'ID,Maker\n"P1,Prusa\n', { line: 2, column: '1' }],
     ['that is empty', '', { message: /^The file is empty\.$/ }],
-    ['of nothing that is known', 'x,y\n1,2\n', { message: /none of the columns/ }],
-    ['of bytes', Uint8Array.of(1, 0, 2), { message: /no text file/ }],
+    ['of nothing that is known', 'x,y\n1,2\n', { message: /No known columns/ }],
+    ['of bytes', Uint8Array.of(1, 0, 2), { message: /not a text file/ }],
     [
       'with letters of no encoding',
       Uint8Array.of(0x49, 0x44, 0x0a, 0x81),

@@ -50,7 +50,7 @@ describe('what is wrong with a field', () => {
     for (const sentence of said) {
       expect(sentence).toMatch(/^Feld.+\.$/);
       expect(sentence).not.toMatch(
-        /\b(must|be|not|at (most|least)|number|than|is|write|the)\b|So geht es nicht|forms\./,
+        /\b(must|be|not|at (most|least)|number|than|is|write|the)\b|ist ungültig|forms\./,
       );
     }
   });
@@ -58,13 +58,13 @@ describe('what is wrong with a field', () => {
   it('has numbers as they are written there', () => {
     const said = [...issuesOf('de')].map(({ issue, name }) => issueWords(GERMAN, issue, 'Feld', name));
     expect(said).toContain('Feld muss eine Zahl wie 120 oder 12,5 sein.');
-    expect(said).toContain('Feld lässt sich auf zwei Arten lesen: 1000 oder 1,0 schreiben.');
+    expect(said).toContain('Feld ist mehrdeutig: 1000 oder 1,0 eingeben.');
     expect(said).toContain('Feld: höchstens 10.000 mm.');
   });
 
   it('is said even where nobody thought of it', () => {
     const issue: z.core.$ZodIssue = { code: 'custom', path: [], message: 'odd', params: { reason: 'odd' } };
-    expect(issueWords(ENGLISH, issue, 'It', 'note')).toBe('It is wrong.');
+    expect(issueWords(ENGLISH, issue, 'It', 'note')).toBe('It is not valid.');
   });
 });
 

@@ -11,8 +11,6 @@ it('a form that was not sent says nothing', () => {
 });
 
 it('one that was sent says that it is not known what became of it, also where it is too late to ask', () => {
-  expect(saidAtFirst(ENGLISH, { values, doubt })).toMatch(/not known/);
-  expect(saidAtFirst(ENGLISH, { values, doubt: null, lost: true })).toMatch(
-    /look whether it is there before/,
-  );
+  expect(saidAtFirst(ENGLISH, { values, doubt })).toMatch(/could not be confirmed/);
+  expect(saidAtFirst(ENGLISH, { values, doubt: null, lost: true })).toMatch(/Check before/);
 });

@@ -54,8 +54,8 @@ describe('grams as people type them', () => {
     ['1,000', '1.000'],
     [' 999,125 ', '999.125'],
   ])('thousands to an Englishman are not guessed at: %s, nor to a German: %s', (english, other) => {
-    expect(refusal(amount, english)).toMatch(/^It can be read in two ways: write \d+ or \d+\.\d+\.$/);
-    expect(refusal(german, other)).toContain('in two ways');
+    expect(refusal(amount, english)).toMatch(/^It is ambiguous: enter \d+ or \d+\.\d+\.$/);
+    expect(refusal(german, other)).toContain('is ambiguous');
     // The other way round there is nothing to guess.
     expect(amount.parse(other)).toBe(german.parse(english));
   });

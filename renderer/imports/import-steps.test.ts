@@ -54,7 +54,7 @@ describe('in a page that was loaded anew', () => {
   it('a file that is gone is to be chosen again', () => {
     expect(afterLoss(ENGLISH, CHOSEN, null)).toMatchObject({
       step: 'choose',
-      said: expect.stringMatching(/choose printers\.csv again/) as string,
+      said: expect.stringMatching(/Choose printers\.csv again/) as string,
     });
     // Nobody says that nothing of it was brought in where that is not known.
     expect(afterLoss(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ said: 'It was sent.' });
@@ -71,29 +71,29 @@ describe('what was sent', () => {
     expect(
       afterSend(ENGLISH, CHOSEN, { ...planned, leftOut: 2 }, { kind: 'accepted', id: 'P1' }),
     ).toMatchObject({
-      words: 'Brought in: 1 printer added. 2 records cannot be brought in.',
+      words: 'Imported: 1 printer added. 2 records cannot be imported.',
       partly: true,
     });
   });
 
   it('and accepted is done', () => {
-    const done = { step: 'done', words: 'Brought in: 1 printer added.' };
+    const done = { step: 'done', words: 'Imported: 1 printer added.' };
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'accepted', id: 'P1' })).toMatchObject(done);
     // After a reload nobody knows how many.
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'accepted', id: 'P1' })).toMatchObject({
-      words: 'All of it was brought in.',
+      words: 'Everything was imported.',
     });
   });
 
   it('and may be done is asked again', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unknown' })).toMatchObject({
-      ...{ step: 'doubt', words: expect.stringMatching(/never done twice/) as string },
+      ...{ step: 'doubt', words: expect.stringMatching(/nothing will be imported twice/) as string },
     });
   });
 
   it('and was not done stays to be sent, with why', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unavailable' })).toMatchObject({
-      ...{ step: 'looked', planned, said: expect.stringMatching(/^Nothing was brought in/) as string },
+      ...{ step: 'looked', planned, said: expect.stringMatching(/^Nothing was imported/) as string },
     });
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'unavailable' })).toMatchObject({ step: 'choose' });
   });

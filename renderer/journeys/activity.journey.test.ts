@@ -21,7 +21,7 @@ describe('the activity screen', () => {
     await dialog
       .getByLabel('File', { exact: true })
       .setInputFiles({ name: 'spools.csv', mimeType: 'text/csv', buffer: Buffer.from(spools(12)) });
-    await button(dialog, 'Import all of it').click();
+    await button(dialog, 'Import all').click();
     await button(dialog, 'Done').click();
     await gone(dialog);
     await goTo(page, 'Activity');
@@ -37,7 +37,7 @@ describe('the activity screen', () => {
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries / }).filter({ hasText: 'added 12 spools' });
     await button(line, 'Undo all').click();
-    await says(toastsOf(page), 'You took back 12 changes');
+    await says(toastsOf(page), 'You undid 12 changes');
     await gone(button(line, 'Undo all'));
     await goTo(page, 'Filament');
     await says(page.getByRole('main'), 'All filament is retired');
@@ -46,9 +46,9 @@ describe('the activity screen', () => {
   it('lets through what was done in some time, by somebody, about something', async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Activity');
-    await page.getByLabel('Kind', { exact: true }).selectOption({ label: 'Printers' });
+    await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Printers' });
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
-    await says(page.getByRole('main'), /edited printer MK4S-1: note nothing → By the door/);
+    await says(page.getByRole('main'), /edited printer MK4S-1: note none → By the door/);
     // What is let through is drawn a moment after it was chosen.
     await gone(page.getByText('added 12 spools at once'));
   });
@@ -62,10 +62,10 @@ describe('the activity screen', () => {
     await fill(rename, { Name: 'Front desk' });
     await submit(rename, 'Rename');
     await goTo(page, 'Activity');
-    await page.getByLabel('Kind', { exact: true }).selectOption({ label: 'Workstations' });
+    await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Workstations' });
     await says(
       page.getByRole('main'),
-      /Somebody at Workstation 2 renamed a workstation: Workstation 3 → Front desk/,
+      /Someone at Workstation 2 renamed a workstation: Workstation 3 → Front desk/,
     );
   });
 

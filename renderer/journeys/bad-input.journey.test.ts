@@ -82,7 +82,7 @@ const count = [
   ['0', /must be at least 1 spool\./],
   ['501', /must be at most 500 spools/],
 ] as const;
-const twoWays = ['1,000', /can be read in two ways: write 1000 or 1\.0/] as const;
+const twoWays = ['1,000', /is ambiguous: enter 1000 or 1\.0/] as const;
 const colourValue = ['red', '#12345'].map((text) => [text, /must be a colour/] as const);
 
 type Bad = readonly (readonly [value: string, why: string | RegExp])[];
@@ -105,9 +105,23 @@ const FORMS: Readonly<Record<string, Form>> = {
   'Add printer': {
     open: (page) => openByButton(page, 'Add printer', 'Add printer'),
     submit: 'Add printer',
-    good: { Maker: 'Prusa', Model: 'XL', ID: 'XL-1', Note: '', 'Spool slots': '1', 'Nozzles (mm)': '' },
+    good: {
+      Manufacturer: 'Prusa',
+      Model: 'XL',
+      ID: 'XL-1',
+      Note: '',
+      'Spool slots': '1',
+      'Nozzles (mm)': '',
+    },
     bad: {
-      ...{ Maker: name, Model: name, ID: id, Note: note, 'Spool slots': slots, 'Nozzles (mm)': nozzles },
+      ...{
+        Manufacturer: name,
+        Model: name,
+        ID: id,
+        Note: note,
+        'Spool slots': slots,
+        'Nozzles (mm)': nozzles,
+      },
       ...{ 'Build plate': [tooLong(40), backwards], 'Width (mm)': measure, Materials: [tooLong(40)] },
       ...{ Tags: tags, Group: [tooLong(40), control] },
     },
@@ -115,40 +129,40 @@ const FORMS: Readonly<Record<string, Form>> = {
   'Edit printer': {
     open: (page) => openByMenu(printerOf(page, 'MK4S-1'), 'MK4S-1', 'Edit', 'Edit printer MK4S-1'),
     submit: 'Save',
-    good: { Maker: 'Prusa', Model: 'MK4', Note: '' },
-    bad: { Maker: name, Model: name, Note: note },
+    good: { Manufacturer: 'Prusa', Model: 'MK4', Note: '' },
+    bad: { Manufacturer: name, Model: name, Note: note },
   },
   'Add filament': {
     open: async (page) => openByButton(await on(page, 'Filament'), 'Add filament', 'Add filament'),
     submit: 'Add filament',
-    good: { Maker: 'eSun', Colour: 'Blue', 'Colour value': '', ID: '' },
+    good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '', ID: '' },
     bad: {
-      ...{ Maker: [tooLong(80), control], Colour: name, 'Colour value': colourValue, ID: id },
-      ...{ 'Empty reel (g)': [...notANumber, tooMuch, twoWays], 'Article number': [tooLong(80)] },
-      'Price of a spool': [['free', /must be a number like 24\.90/]],
+      ...{ Manufacturer: [tooLong(80), control], Colour: name, 'Hex colour': colourValue, ID: id },
+      ...{ 'Empty spool (g)': [...notANumber, tooMuch, twoWays], 'Article number': [tooLong(80)] },
+      'Price per spool': [['free', /must be a number like 24\.90/]],
       'Bed (°C)': [['601', /must be at most 600 °C/]],
-      'Further colours': [['#fff', /must be a colour like #1a2b3c/]],
+      'Additional colours': [['#fff', /must be a colour like #1a2b3c/]],
     },
   },
   'Edit filament': {
     open: async (page) =>
       openByMenu(filamentOf(await on(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
     submit: 'Save',
-    good: { Maker: 'eSun', Colour: 'Blue', 'Colour value': '' },
-    bad: { Maker: [tooLong(80), control], Colour: name, 'Colour value': colourValue },
+    good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '' },
+    bad: { Manufacturer: [tooLong(80), control], Colour: name, 'Hex colour': colourValue },
   },
   'Add spool': {
     open: async (page) => openByButton(head(await on(page, 'Filament')), 'Add spool', 'Add spool'),
     submit: 'Add spool',
     good: {
-      ...{ Filament: 'F-1', 'Net weight when full (g)': '1000', 'Remaining (g)': '', ID: '', Note: '' },
-      'How many equal ones': '1',
+      ...{ Filament: 'F-1', 'Initial weight (g)': '1000', 'Remaining (g)': '', ID: '', Note: '' },
+      Quantity: '1',
     },
     bad: {
       Filament: [empty],
-      'Net weight when full (g)': [...grams, ['0', /must be more than 0/]],
+      'Initial weight (g)': [...grams, ['0', /must be more than 0/]],
       'Remaining (g)': [...notANumber, tooMuch, twoWays],
-      ...{ Lot: [tooLong(80), control], 'Where it is': [tooLong(80)], 'How many equal ones': count },
+      ...{ Lot: [tooLong(80), control], Location: [tooLong(80)], Quantity: count },
       ID: id,
       Note: note,
     },
@@ -156,15 +170,15 @@ const FORMS: Readonly<Record<string, Form>> = {
   'Add spool of a new filament': {
     open: async (page) => openByButton(head(await on(page, 'Filament')), 'Add spool', 'Add spool'),
     submit: 'Add spool',
-    good: { 'Filament is': 'new', Maker: 'eSun', Material: 'PLA', Colour: 'Blue' },
-    bad: { Maker: [tooLong(80), backwards], Material: [empty, tooLong(40)], Colour: name },
+    good: { 'Filament to use': 'new', Manufacturer: 'eSun', Material: 'PLA', Colour: 'Blue' },
+    bad: { Manufacturer: [tooLong(80), backwards], Material: [empty, tooLong(40)], Colour: name },
   },
   'Move spool': {
     open: async (page) =>
       openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Move…', 'Move spool S-1'),
     submit: 'Move',
-    good: { 'Which shelf': '' },
-    bad: { 'Which shelf': [tooLong(80), control, backwards] },
+    good: { Location: '' },
+    bad: { Location: [tooLong(80), control, backwards] },
   },
   'Edit spool': {
     open: async (page) =>
@@ -204,7 +218,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     },
     bad: {
       ...{ Material: material, Copies: copies, Customer: [tooLong(80), control], Tags: tags },
-      'Time for a copy': [['an hour', /must be hours and minutes like 2:30/]],
+      'Print time': [['1 hour', /must be hours and minutes like 2:30/]],
       'Nozzle (mm)': [['0.4mm', /must be a number like 0\.4/]],
       'Build plate': [tooLong(40)],
     },
@@ -252,7 +266,7 @@ it('a name that looks like code is shown as what it is: text', async () => {
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   const markup = '<img src=x onerror=alert(1)>';
   await fill(dialog, {
-    Maker: markup,
+    Manufacturer: markup,
     Model: '{{7*7}} ${7*7}',
     ID: '<b>XSS</b>',
     Note: '"><script>alert(1)</script>',

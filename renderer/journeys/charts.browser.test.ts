@@ -28,15 +28,15 @@ it('the Shop screen draws changes a second, times and memory of the last minutes
     await fillShop(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
     return peakOf('Changes applied');
   };
-  await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* a second/);
-  expect(await peakOf('until they are answered')).toMatch(/\d ms/);
+  await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);
+  expect(await peakOf('Write latency')).toMatch(/\d ms/);
   expect(await peakOf('Memory')).toMatch(/[1-9][\d.]* MB/);
   expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);
 });
 
 it('a chart tells where its axes begin and end, and what its line is', async () => {
   const metric = await metricsOf(1);
-  expect(await metric('Waiting').locator('.chart span').allTextContents()).toEqual([
+  expect(await metric('Pending').locator('.chart span').allTextContents()).toEqual([
     '10',
     '0',
     '5 min ago',

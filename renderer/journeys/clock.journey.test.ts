@@ -33,7 +33,7 @@ const journey = startJourney([
 ]);
 
 /** What a page says where a time went wrong. */
-const NONSENSE = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+ %/;
+const NONSENSE = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;
 
 /** Sets the page's clock, as if its computer's had been; timers go on as they do. */
 async function setClock(page: Page, byMs: number): Promise<void> {
@@ -70,19 +70,19 @@ it('a clock that is set back an hour while the page is open changes nothing but 
   await setClock(page, HOUR_MS / 2);
   await says(card, /2[45] % \(estimated\)/);
   await setClock(page, -HOUR_MS / 2);
-  await says(card, /\b0 % \(estimated\)/);
+  await says(card, /\b0% \(estimated\)/);
   expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);
 
   // What is done now is told, can be taken back for as long as ever, and stands on top of what was done before.
-  await button(printerOf(page, 'XL-1'), 'More for XL-1').click();
-  await page.getByRole('menuitem', { name: 'Into maintenance', exact: true }).click();
+  await button(printerOf(page, 'XL-1'), 'More actions for XL-1').click();
+  await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
   const done = toastsOf(page).getByRole('listitem');
   await done.first().waitFor();
   await setClock(page, -HOUR_MS);
   await button(toastsOf(page), 'Undo').click();
-  await says(printerOf(page, 'XL-1'), 'Free');
+  await says(printerOf(page, 'XL-1'), 'Idle');
   await goTo(page, 'Activity');
-  await says(page.getByRole('listitem', { name: /^Entry / }).first(), 'took back');
+  await says(page.getByRole('listitem', { name: /^Entry / }).first(), 'undid');
   expect(await page.locator('main h2').allInnerTexts()).toHaveLength(1);
   for (const screen of ['Filament', 'Jobs', 'Shop', 'Settings', 'Printers'] as const) {
     await goTo(page, screen);
@@ -94,7 +94,7 @@ it('what was typed before the clock was set back is there afterwards, when the p
   const page = await journey().consoles.open(1);
   await setClock(page, HOUR_MS);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
-  await fill(dialog, { Maker: 'Creality', Model: 'K1', Note: 'from the future' });
+  await fill(dialog, { Manufacturer: 'Creality', Model: 'K1', Note: 'from the future' });
   // As long as the page is new its clock is right: an hour behind what it was when that was typed.
   const again = await journey().consoles.reopen(1, page);
   const kept = again.getByRole('dialog', { name: 'Add printer', exact: true });

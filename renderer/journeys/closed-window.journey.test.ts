@@ -21,24 +21,24 @@ afterEach(async () => {
 });
 
 const chooseInMenu = async (page: Page, item: string) => {
-  await button(printerOf(page, 'MK4S-1'), 'More for MK4S-1').click();
+  await button(printerOf(page, 'MK4S-1'), 'More actions for MK4S-1').click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 };
 /** The keys of what buttons have sent and nobody has answered yet: what a further window would tell of. */
 const unanswered = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('printraft.act.')));
-const told = (page: Page) => page.locator('.notice').filter({ hasText: 'before this was confirmed' });
+const told = (page: Page) => page.locator('.notice').filter({ hasText: 'before this change was confirmed' });
 
 it('says when it is opened again that something was not confirmed, and brings it to its end once', async () => {
   const { shop, consoles } = journey();
   const page = await consoles.open(NUMBER);
   // Held up, not dead: whoever leads cannot have it confirmed.
   for (const number of others) shop.signal(number, 'SIGSTOP');
-  await chooseInMenu(page, 'Into maintenance');
+  await chooseInMenu(page, 'Start maintenance');
   await says(printerOf(page, 'MK4S-1'), 'Saving…');
 
   const again = await closeAndOpen(journey(), NUMBER, page);
-  await says(told(again), 'printer MK4S-1', 'not known whether it was saved');
+  await says(told(again), 'printer MK4S-1', 'may not have been saved');
   for (const number of others) shop.signal(number, 'SIGCONT');
   await shop.untilLed();
   await button(told(again), 'Check again').click();
@@ -55,10 +55,10 @@ it('says when it is opened again that something was not confirmed, and brings it
 it('says nothing of what was confirmed while it was open', async () => {
   const { consoles } = journey();
   const page = await consoles.open(NUMBER);
-  await chooseInMenu(page, 'Back to work');
-  await says(printerOf(page, 'MK4S-1'), 'Free');
+  await chooseInMenu(page, 'End maintenance');
+  await says(printerOf(page, 'MK4S-1'), 'Idle');
   await vi.waitFor(async () => expect(await unanswered(page)).toEqual([]), PATIENCE_MS);
   const again = await closeAndOpen(journey(), NUMBER, page);
-  await says(printerOf(again, 'MK4S-1'), 'Free');
+  await says(printerOf(again, 'MK4S-1'), 'Idle');
   expect(await unanswered(again)).toEqual([]);
 });

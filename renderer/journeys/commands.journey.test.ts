@@ -44,14 +44,14 @@ describe('the palette, by keyboard alone', () => {
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
     await page.getByRole('combobox', { name: 'Material' }).selectOption('PETG');
-    await page.getByRole('checkbox', { name: 'Low or short only' }).check();
+    await page.getByRole('checkbox', { name: 'Low stock only' }).check();
     await spoolOf(page, 'S-TEAL').waitFor({ state: 'detached' });
     const palette = await openPalette(page);
     await page.keyboard.type('S-TEAL');
     await palette.getByRole('option', { name: 'S-TEAL', selected: true }).waitFor();
     await page.keyboard.press('Enter');
     await spoolOf(page, 'S-TEAL').waitFor();
-    await button(page, 'By product').click();
+    await button(page, 'By filament').click();
   });
 
   it('finds a printer by a word of its note, and goes to its page', async () => {
@@ -151,7 +151,7 @@ describe('what was just done', () => {
       .toBe(true);
     await button(toasts, 'Undo').press('Enter');
     await says(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
-    await says(toasts, /You took back/);
+    await says(toasts, /You undid/);
     // Nothing is left to be taken back, and what was just told says so no more.
     await expect.poll(() => button(toasts, 'Undo').count()).toBe(0);
     await page.keyboard.press('Control+z');
@@ -184,13 +184,13 @@ describe('what was just done', () => {
     await says(toastsOf(page), /500 g/);
     await goTo(page, 'Printers');
     const printer = printerOf(page, 'XL-1');
-    await button(printer, 'More for XL-1').click();
-    await page.getByRole('menuitem', { name: 'Into maintenance', exact: true }).click();
+    await button(printer, 'More actions for XL-1').click();
+    await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
     // It is done, and perhaps not told yet.
-    await says(printer, 'In maintenance');
+    await says(printer, 'Maintenance');
     await page.keyboard.press('Control+z');
-    await says(toastsOf(page), /took back/);
-    await says(printer, 'Free');
+    await says(toastsOf(page), /undid/);
+    await says(printer, 'Idle');
     await goTo(page, 'Filament');
     await says(spoolOf(page, 'S-TEAL'), /500 g of 1000 g/);
   });
@@ -207,8 +207,8 @@ describe('an outage', () => {
     const notice = noticeOf(page);
     await says(
       notice,
-      /^Reading only: waiting for Workstation 2 or Workstation 3\./,
-      'Switch on Workstation 2 or Workstation 3, or check the network there.',
+      /^Read-only: waiting for Workstation 2 or Workstation 3\./,
+      'Turn on Workstation 2 or Workstation 3 or check the network.',
     );
     await notice.getByRole('link', { name: 'Open Shop' }).click();
     await page.getByRole('heading', { level: 1, name: 'Shop' }).waitFor();

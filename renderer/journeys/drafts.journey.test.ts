@@ -77,12 +77,12 @@ type Form = Readonly<{
 const screen = async (page: Page, name: ScreenName) => {
   await goTo(page, name);
   // The browser knows which of its views was looked at last.
-  if (name === 'Filament') await button(page, 'By product').click();
+  if (name === 'Filament') await button(page, 'By filament').click();
   return page;
 };
 const head = async (page: Page) => (await screen(page, 'Filament')).locator('header.screen-head');
 const jobs = async (page: Page) => (await screen(page, 'Jobs')).getByRole('main');
-const taken = /There is a \w+ with the id \S+ already/;
+const taken = /There is already a \w+ with the ID \S+/;
 
 const job = async (page: Page, id: string) => jobOf(await screen(page, 'Jobs'), id);
 const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'Filament'), id);
@@ -121,7 +121,7 @@ const FORMS: {
   'filament.create': {
     title: 'Add filament',
     open: async (page) => openByButton(await head(page), 'Add filament', 'Add filament'),
-    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, why: /on record already, as F-1/ },
+    ...{ refused: { maker: 'eSun', material: 'PLA', colour: 'RED' }, why: /already exists as F-1/ },
   },
   'filament.edit': {
     title: 'Edit filament F-1',
@@ -134,7 +134,7 @@ const FORMS: {
     open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
     ...{ refused: { id: 'S-1', count: '1' }, why: taken },
   },
-  'spool.create, new to the shop': {
+  'spool.create, New filament': {
     title: 'Add spool',
     open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
     ...{ refused: { of: 'new', id: 'S-1', count: '1' }, why: taken },
@@ -142,12 +142,15 @@ const FORMS: {
   'spool.edit': {
     title: 'Edit spool S-2',
     open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Edit', 'Edit spool S-2'),
-    ...{ refused: { emptyReelMg: '1,000' }, why: /can be read in two ways: write 1000 or 1\.0/ },
+    ...{ refused: { emptyReelMg: '1,000' }, why: /is ambiguous: enter 1000 or 1\.0/ },
   },
   'spool.weigh': {
     title: 'Weigh spool S-2',
     open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', 'Weigh spool S-2'),
-    ...{ refused: { grossMg: '100' }, why: /The empty reel of S-2 alone weighs 187\.5 g/ },
+    ...{
+      refused: { grossMg: '100' },
+      why: /S-2 weighs 187 when empty\. The gross weight cannot be lower\.5 g/,
+    },
   },
   'spool.move': {
     title: 'Move spool S-2',
@@ -157,7 +160,7 @@ const FORMS: {
   'spool.load': {
     title: 'Load MK4S-1',
     open: (page) => openByButton(printerOf(page, 'MK4S-1'), 'Load slot 1', 'Load MK4S-1'),
-    ...{ refused: { spool: 'S-1' }, why: /The spool S-1 is printing now/ },
+    ...{ refused: { spool: 'S-1' }, why: /Spool S-1 is printing now/ },
   },
   'job.create': {
     title: 'New job',
@@ -172,7 +175,7 @@ const FORMS: {
   'job.edit': {
     title: 'Edit job J-2',
     open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Edit', 'Edit job J-2'),
-    ...{ refused: { weightMg: '5000' }, why: /are needed/ },
+    ...{ refused: { weightMg: '5000' }, why: /g needed/ },
   },
   'job.start': {
     title: 'Start J-2 anyway',
@@ -185,8 +188,8 @@ const FORMS: {
     ...{ refused: { usedMg: '-1' }, why: /must be a number like 120/ },
   },
   'job.changeSpool': {
-    title: 'Change spool of J-1',
-    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool of J-1'),
+    title: 'Change spool for J-1',
+    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool for J-1'),
     ...{ refused: { spool: 'S-EMPTY' }, why: /Spool S-EMPTY has only/ },
   },
   'job.cancel': {
@@ -205,16 +208,16 @@ const FORMS: {
     ...{ refused: { lot: 'x'.repeat(81) }, why: /at most 80 characters/ },
   },
   'spools.weigh': {
-    title: 'Weigh spool by spool',
-    open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spool by spool'),
+    title: 'Weigh spools',
+    open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spools'),
     ...{ refused: { weight: 'abc' }, why: /must be a number like 120/ },
   },
   'operator.add': {
-    title: 'Who works here?',
+    title: 'Select operator',
     async open(page) {
-      await page.getByRole('button', { name: /^(Who works here\?|Operator: )/ }).click();
-      await page.getByRole('menuitem', { name: 'Another name' }).click();
-      const dialog = dialogOf(page, 'Who works here?');
+      await page.getByRole('button', { name: /^(Select operator|Operator: )/ }).click();
+      await page.getByRole('menuitem', { name: 'Add a name' }).click();
+      const dialog = dialogOf(page, 'Select operator');
       await dialog.waitFor();
       return dialog;
     },
@@ -234,7 +237,7 @@ const FORMS: {
         'Rename…',
         'Rename Workstation 2',
       ),
-    ...{ refused: { name: 'Workstation 3' }, why: /Another workstation is called "Workstation 3"/ },
+    ...{ refused: { name: 'Workstation 3' }, why: /Another workstation is already named "Workstation 3"/ },
   },
   'member.find': {
     title: 'Find Workstation 1',
@@ -242,10 +245,10 @@ const FORMS: {
     async open(page) {
       await journey().shop.kill(1);
       const card = await workstation(page, 'Workstation 1');
-      await says(card, /Cannot be reached/);
+      await says(card, /Offline/);
       return openByMenu(card, 'Workstation 1', 'Find by address…', 'Find Workstation 1');
     },
-    ...{ refused: { address: '127.0.0.1:9' }, why: /Workstation 1 does not answer at 127\.0\.0\.1:9\./ },
+    ...{ refused: { address: '127.0.0.1:9' }, why: /Workstation 1 is not responding at 127\.0\.0\.1:9\./ },
   },
   'member.replace': {
     title: 'Replace Workstation 1',
@@ -402,9 +405,9 @@ describe.skipIf(isApp)('two tabs', () => {
     expect(theirs.note).toBe('typed in the other');
     await button(going, 'Cancel').click();
     const again = await FORMS['spool.edit'].open(other);
-    await says(again.locator('.unfinished'), /Something was begun here and not sent/);
+    await says(again.locator('.unfinished'), /You have an unsaved draft/);
     expect((await heldBy(again)).note).toBe('');
-    await button(again, 'Go on with it').click();
+    await button(again, 'Restore draft').click();
     const dialog = await isAsItWas(other, 'Edit spool S-2', held);
 
     await button(dialog, 'Cancel').click();

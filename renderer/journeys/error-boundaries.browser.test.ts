@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { startBrowserJourney } from '../testing/journey.ts';
 import { says } from '../testing/pages.ts';
 
-const BROKEN = 'This cannot be shown';
+const BROKEN = 'Something went wrong';
 
 const journey = startBrowserJourney([
   { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'MK4S', note: '' },
@@ -50,7 +50,7 @@ describe('what cannot be drawn', () => {
 
   it('says so on the whole page where that is the wall', async () => {
     const page = await journey().consoles.open(1);
-    await page.getByRole('link', { name: 'Wall' }).click();
+    await page.getByRole('link', { name: 'Wall display' }).click();
     await spoil(page);
     await heading(page, BROKEN).waitFor();
     await page.evaluate(() => (location.hash = '#/shop'));

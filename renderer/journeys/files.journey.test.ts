@@ -51,12 +51,12 @@ describe('a table', () => {
     const page = await consoles.open(1);
     const dialog = await openImport(page);
     await give(dialog, 'mine.csv', 'ID;Maker;Model;Note\nMK4S-1;Prusa;MK4S;In the corner\nV-24;Voron;2.4;\n');
-    await says(dialog, /mine\.csv/, /1 printer will be added, 1 printer will change\./);
+    await says(dialog, /mine\.csv/, /1 printer will be added, 1 printer will be updated\./);
     await says(dialog, /V-24/, /Voron 2\.4/, /MK4S-1/, /note/);
-    expect(await dialog.getByLabel('What it is').inputValue()).toBe('printers');
+    expect(await dialog.getByLabel('File type').inputValue()).toBe('printers');
     expect(await printerOf(page, 'V-24').count()).toBe(0);
-    await button(dialog, 'Import all of it').click();
-    await says(dialog, /Brought in: 1 printer added, 1 printer changed\./);
+    await button(dialog, 'Import all').click();
+    await says(dialog, /Imported: 1 printer added, 1 printer changed\./);
     await button(dialog, 'Done').click();
     await gone(dialog);
     await says(printerOf(page, 'MK4S-1'), /In the corner/);
@@ -67,12 +67,12 @@ describe('a table', () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page, 'Filament');
     await give(dialog, 'filament.csv', 'ID,Material,Colour,Hex\nF-A,PLA,Red,#ff0000\nF-B,PLA,Blue,#GGG\n');
-    await says(dialog, /One thing is wrong/, /Line 3, Hex/);
-    expect(await button(dialog, 'Import all of it').count()).toBe(0);
+    await says(dialog, /1 error found/, /Line 3, Hex/);
+    expect(await button(dialog, 'Import all').count()).toBe(0);
     // Mended, it is chosen again.
     await give(dialog, 'filament.csv', 'ID,Material,Colour,Hex\nF-A,PLA,Red,#ff0000\nF-B,PLA,Blue,#0000ff\n');
     await says(dialog, /2 filaments will be added\./);
-    await button(dialog, 'Import all of it').click();
+    await button(dialog, 'Import all').click();
     await says(dialog, /2 filaments added/);
     await button(dialog, 'Done').click();
     await filamentOf(page, 'F-B').waitFor();
@@ -86,10 +86,10 @@ describe('a table', () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page);
     await give(dialog, 'notes.csv', 'ID,Note\nMK4S-1,Said so\n');
-    await says(dialog, /A guess/);
-    await dialog.getByLabel('What it is').selectOption('printers');
-    await says(dialog, /1 printer will change\./);
-    await button(dialog, 'Import all of it').click();
+    await says(dialog, /Detected automatically/);
+    await dialog.getByLabel('File type').selectOption('printers');
+    await says(dialog, /1 printer will be updated\./);
+    await button(dialog, 'Import all').click();
     await says(dialog, /1 printer changed/);
   });
 });
@@ -97,9 +97,9 @@ describe('a table', () => {
 describe('what cannot be brought in', () => {
   it.each([
     ['an empty file', 'empty.csv', '', /The file is empty/],
-    ['a picture', 'photo.png', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1]), /no text file/],
-    ['a workbook', 'book.xlsx', Buffer.from([0x50, 0x4b, 3, 4]), /save the sheet as CSV/],
-    ['a letter', 'letter.txt', 'Dear Ada,\nhow are you?\n', /none of the columns/],
+    ['a picture', 'photo.png', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1]), /not a text file/],
+    ['a workbook', 'book.xlsx', Buffer.from([0x50, 0x4b, 3, 4]), /Save the sheet as CSV/],
+    ['a letter', 'letter.txt', 'Dear Ada,\nhow are you?\n', /No known columns/],
     ['half a file', 'half.json', '{"spools":[{', /damaged/],
     ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /At most 4 MB/],
     ['too many rows', 'rows.csv', `Maker,Model\n${'Prusa,MK4S\n'.repeat(1_001)}`, /parts of 1000 rows/],
@@ -108,7 +108,7 @@ describe('what cannot be brought in', () => {
     const dialog = await openImport(page);
     await give(dialog, name, content);
     await says(dialog, why);
-    expect(await button(dialog, 'Import all of it').count()).toBe(0);
+    expect(await button(dialog, 'Import all').count()).toBe(0);
   });
 });
 
@@ -121,7 +121,7 @@ describe('another program’s file', () => {
     const spool = { id: 7, initial_weight: 1000, used_weight: 200, filament: { ...filament, vendor } };
     await give(dialog, 'spools.json', JSON.stringify([spool]));
     await says(dialog, /2 records will be added/, /S-SM-7/);
-    await button(dialog, 'Import all of it').click();
+    await button(dialog, 'Import all').click();
     await says(dialog, /2 records added/);
     await button(dialog, 'Done').click();
     await says(spoolOf(page, 'S-SM-7'), /800 g/);
@@ -133,7 +133,7 @@ describe('another program’s file', () => {
     const state = { printers: { OLD: { company: 'Anet', model: 'A8' } }, filaments: {}, print_jobs: {} };
     await give(dialog, 'state_node_5001.json', JSON.stringify(state));
     await says(dialog, /1 record will be added/, /Anet A8/);
-    await button(dialog, 'Import all of it').click();
+    await button(dialog, 'Import all').click();
     await says(dialog, /1 record added/);
   });
 });
@@ -178,19 +178,19 @@ it('an import that is killed in the middle is done once or not at all, and can b
   await says(dialog, /300 printers will be added\./);
   // Two of three: whatever becomes of it, it cannot be confirmed before one of them is back.
   await Promise.all([shop.kill(1), shop.kill(2)]);
-  await button(dialog, 'Import all of it').click();
-  await says(dialog, /Nothing was brought in|not known/);
+  await button(dialog, 'Import all').click();
+  await says(dialog, /Nothing was imported|could not be confirmed/);
   await Promise.all([shop.start(1), shop.start(2)]);
   await expect
     .poll(
       async () => {
-        const again = dialog.getByRole('button', { name: /^(Import all of it|Check again)$/ });
+        const again = dialog.getByRole('button', { name: /^(Import all|Check again)$/ });
         if ((await again.count()) > 0) await again.click();
         return dialog.innerText();
       },
       { timeout: 60_000, interval: 1_500 },
     )
-    .toMatch(/brought in\.|Brought in: 300 printers added/);
+    .toMatch(/was imported\.|Imported: 300 printers added/);
   await button(dialog, 'Done').click();
   await says(page.getByRole('main'), /Bambu Lab X1C/);
   // Longer than the screen draws at once.
@@ -227,7 +227,7 @@ it.runIf(inject('world') === 'browser')(
     expect((JSON.parse(all.text) as { format: string }).format).toBe('printraft-export');
     const dialog = await openImport(page, 'Filament');
     await give(dialog, 'spools.csv', spools.text);
-    await says(dialog, /All of it is here already/);
+    await says(dialog, /Already up to date/);
   },
 );
 
@@ -241,9 +241,9 @@ it('an export of everything comes in, part by part, however long its history is'
   const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
   const dialog = await openImport(await journey().consoles.open(1));
   await give(dialog, 'printraft.json', text);
-  await says(dialog, /996 records will be added\. 105 more follow/, /who did what stay in the file/);
+  await says(dialog, /996 records will be added\. 105 more follow/, /activity are not imported/);
   await button(dialog, 'Import this part').click();
-  await says(dialog, /105 records will be added, 996 records stay as they are\./);
-  await button(dialog, 'Import all of it').click();
-  await says(dialog, /Brought in: 105 records added\./);
+  await says(dialog, /105 records will be added, 996 records are unchanged\./);
+  await button(dialog, 'Import all').click();
+  await says(dialog, /Imported: 105 records added\./);
 });

@@ -17,12 +17,12 @@ const { consoles, newcomer, member, closeAndOpen } = startNewcomers();
 
 it('a new shop is one name and one click, and nobody asks who adds its first printer', async () => {
   const page = await newcomer();
-  await says(page.getByRole('main'), /A shop is the printers, filament and jobs/);
+  await says(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
   await button(page, 'Create shop').click();
-  await says(page.getByRole('main'), /Name of a new shop must not be empty/);
+  await says(page.getByRole('main'), /Shop name must not be empty/);
 
   const effort = await countEffort(page);
-  await page.getByLabel('Name of a new shop').fill('Southside');
+  await page.getByLabel('Shop name').fill('Southside');
   await button(page, 'Create shop').click();
   await isMember(page);
   expect(await effort()).toEqual({ clicks: 1, fields: 1 });
@@ -32,9 +32,9 @@ it('a new shop is one name and one click, and nobody asks who adds its first pri
 
 it('what is typed on the first page is there after a crash and in a new window, but for what lets somebody in', async () => {
   const typed = {
-    'Name of this workstation': 'Cellar-PC',
-    'Name of a new shop': 'Southside 🧵',
-    'Address of a workstation': '192.168.1.',
+    'Workstation name': 'Cellar-PC',
+    'Shop name': 'Southside 🧵',
+    'Workstation address': '192.168.1.',
   };
   const page = await newcomer();
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
@@ -67,12 +67,12 @@ describe('an invitation', () => {
       '<img src=x onerror=alert(1)><b>PRINT</b>',
     ]) {
       await joinWith(page, rubbish);
-      await says(page.getByRole('main'), 'There is no invitation in this text: one begins with "PR1-".');
+      await says(page.getByRole('main'), 'No invitation found in this text. Invitations start with "PR1-".');
       expect(await field.inputValue()).toBe(rubbish);
       expect(await field.getAttribute('aria-invalid')).toBe('true');
     }
     await joinWith(page, 'PR1-ABCDE-FGH');
-    await says(attemptOf(page), /a part of it, is missing/);
+    await says(attemptOf(page), /invitation is incomplete/);
     await button(attemptOf(page), 'Back').click();
     expect(await field.inputValue()).toBe('PR1-ABCDE-FGH');
   });
@@ -91,17 +91,17 @@ it('a new shop is tried with sample records, which are taken away again', async 
   await says(
     page.getByRole('main'),
     'No printers yet',
-    /Add the printers.*Add the spools.*Queue what is to be printed/s,
+    /Add your printers.*Add your spools.*Queue your first job/s,
   );
   await page.getByRole('link', { name: 'Open Jobs' }).click();
   await says(page.getByRole('main'), 'No jobs yet');
   await goTo(page, 'Printers');
-  await button(page, 'Try it with sample records').click();
+  await button(page, 'Try it with sample data').click();
   await says(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
   await goTo(page, 'Shop');
-  await button(page, 'Remove the sample records').click();
-  await button(dialogOf(page, 'Remove the sample records'), 'Remove the sample records').click();
-  await page.getByRole('region', { name: 'Sample records' }).waitFor({ state: 'detached' });
+  await button(page, 'Remove sample data').click();
+  await button(dialogOf(page, 'Remove sample data'), 'Remove sample data').click();
+  await page.getByRole('region', { name: 'Sample data' }).waitFor({ state: 'detached' });
   await goTo(page, 'Printers');
   await printerOf(page, 'Demo-MK4S-1').waitFor({ state: 'detached' });
 });

@@ -35,7 +35,7 @@ describe('the focus', () => {
     await goTo(page, 'Jobs');
     const row = jobOf(page, 'J-1');
     await enter(button(row, 'Start'));
-    await says(row, 'Running');
+    await says(row, 'Printing');
     await hasFocus(row);
     // On a busy machine the queue is worked out a moment later.
     await gone(button(row, 'Start'));

@@ -77,7 +77,7 @@ it('has once what was being saved as its program was killed, and all of before',
   for (const number of OTHERS) shop.signal(number, 'SIGCONT');
   await shop.start(SLOW);
   const again = dialogOf(await slow(await consoles.reopen(SLOW, page)), 'New job');
-  await says(again, 'not known whether this was saved');
+  await says(again, 'change could not be confirmed');
   expect(await valuesOf(again, Object.keys(order))).toEqual(order);
   await button(again, 'Check again').click();
   await gone(again);

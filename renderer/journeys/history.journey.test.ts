@@ -58,7 +58,7 @@ it('a job that no screen has any more is found as it is typed, by all that it is
     await button(page, 'Show older').waitFor();
   }
   await search(page).fill('nothing like it');
-  await says(older(page), `None of ${OLDER} older jobs matches.`);
+  await says(older(page), `No matches in ${OLDER} older jobs.`);
 });
 
 it('the board finds it too, and what it has no column for', async () => {
@@ -74,7 +74,7 @@ it('the board finds it too, and what it has no column for', async () => {
     .getByRole('table', { name: 'Cancelled jobs' })
     .getByRole('row', { name: `Job J-${RECENT_JOBS + OLDER - 1}`, exact: true })
     .waitFor();
-  await says(page.getByRole('region', { name: 'Waiting' }), /Nothing/);
+  await says(page.getByRole('region', { name: 'Queued' }), /Nothing/);
   await search(page).fill('');
   await button(page, 'Table').click();
   await button(page, 'Show older').waitFor();
@@ -97,9 +97,9 @@ it('jobs are found by state and by day', async () => {
   const today = new Date();
   const tomorrow = new Date(today.getFullYear(), today.getMonth(), today.getDate() + 1);
   await day('from', tomorrow);
-  await page.getByText('Not among the newest jobs.').waitFor();
-  await says(older(page), `None of ${OLDER} older jobs matches.`);
-  await button(page, 'At any time').click();
+  await page.getByText('No matches in recent jobs.').waitFor();
+  await says(older(page), `No matches in ${OLDER} older jobs.`);
+  await button(page, 'Any time').click();
   const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
   await day('from', yesterday);
   await says(older(page), `${OLDER} older jobs found.`);

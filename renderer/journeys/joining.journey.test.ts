@@ -12,14 +12,14 @@ const { newcomer, member } = startNewcomers();
 const startBoth = () => Promise.all([member(), newcomer()]);
 
 async function askAt(from: Page, to: Opened): Promise<void> {
-  await from.getByLabel('Address of a workstation').fill(to.link);
-  await button(from, 'Ask there').click();
+  await from.getByLabel('Workstation address').fill(to.link);
+  await button(from, 'Connect').click();
 }
 
 const workstation = (page: Page, name: string) => page.getByRole('article', { name: `Workstation ${name}` });
 
 async function choose(page: Page, name: string, action: string): Promise<void> {
-  await button(page, `More for ${name}`).click();
+  await button(page, `More actions for ${name}`).click();
   await page.getByRole('menuitem', { name: action }).click();
 }
 
@@ -30,8 +30,8 @@ describe('a workstation without a shop', () => {
     await askAt(fresh, office);
     const digits = await fresh.getByText(/^\d{3} \d{3}$/).innerText();
     await says(requestAt(office), digits);
-    await button(fresh, 'They are the same').click();
-    await says(fresh.getByRole('main'), /Waiting until somebody approves/);
+    await button(fresh, 'Codes match').click();
+    await says(fresh.getByRole('main'), /Waiting for approval/);
     await button(requestAt(office), 'Approve').click();
     await isMember(fresh);
     expect(await Promise.all(efforts.map((effort) => effort()))).toEqual([
@@ -57,12 +57,12 @@ describe('a workstation without a shop', () => {
     const [office, fresh] = await startBoth();
     const first = await invite(office, 'For Ben');
     const second = await invite(office, 'For Ann');
-    await button(office, 'Withdraw For Ben').click();
-    await submit(dialogOf(office, 'Withdraw For Ben?'), 'Withdraw');
-    await gone(button(office, 'Withdraw For Ben'));
+    await button(office, 'Revoke For Ben').click();
+    await submit(dialogOf(office, 'Revoke For Ben?'), 'Revoke');
+    await gone(button(office, 'Revoke For Ben'));
 
     await joinWith(fresh, first);
-    await says(attemptOf(fresh), 'This shop knows no such invitation, or it was withdrawn.');
+    await says(attemptOf(fresh), 'This invitation is not valid for this shop, or it was revoked.');
     await button(attemptOf(fresh), 'Back').click();
     expect(await invitationField(fresh).inputValue()).toBe(first);
     await joinWith(fresh, second);
@@ -74,10 +74,10 @@ describe('what was done about who belongs', () => {
   it('is taken back with one click, or with Ctrl+Z; who was let in is removed only when asked', async () => {
     const [office, fresh] = await startBoth();
     await askAt(fresh, office);
-    await button(fresh, 'They are the same').click();
+    await button(fresh, 'Codes match').click();
     await button(requestAt(office), 'Approve').click();
     await isMember(fresh);
-    const letIn = toastOf(office, 'You let workstation CNC-PC in');
+    const letIn = toastOf(office, 'You approved workstation CNC-PC');
     await says(letIn, 'Undo asks whether to remove it.');
 
     await goTo(office, 'Shop');
@@ -85,7 +85,7 @@ describe('what was done about who belongs', () => {
     await office.getByLabel('Name', { exact: true }).fill('Laser-PC');
     await button(office, 'Rename').click();
     await button(toastOf(office, 'renamed a workstation: CNC-PC → Laser-PC'), 'Undo').click();
-    await toastOf(office, 'You took back “renamed a workstation: CNC-PC → Laser-PC”').waitFor();
+    await toastOf(office, 'You undid “renamed a workstation: CNC-PC → Laser-PC”').waitFor();
     await workstation(office, 'CNC-PC').waitFor();
 
     await choose(office, 'CNC-PC', 'Always on');
@@ -94,9 +94,9 @@ describe('what was done about who belongs', () => {
     await gone(workstation(office, 'CNC-PC').getByText('Always on'));
 
     await invite(office, 'For Ann');
-    await button(office, 'Withdraw For Ann').waitFor();
+    await button(office, 'Revoke For Ann').waitFor();
     await office.keyboard.press('Control+z');
-    await gone(button(office, 'Withdraw For Ann'));
+    await gone(button(office, 'Revoke For Ann'));
 
     await office.keyboard.press('Control+z');
     await button(dialogOf(office, 'Remove CNC-PC'), 'Remove from the shop').click();
@@ -115,13 +115,13 @@ describe('a workstation of the shop', () => {
     // Who does not see it is told, and how far it was behind is no mere picture.
     await office.getByText('CNC-PC has joined the shop.').waitFor();
     await workstation(office, 'CNC-PC')
-      .getByRole('img', { name: /^In the last minute/ })
+      .getByRole('img', { name: /^(Up to date for|At most .* in|No contact in) the last minute/ })
       .waitFor();
 
     await choose(office, 'CNC-PC', 'Rename…');
     await office.getByLabel('Name', { exact: true }).fill('Office');
     await button(office, 'Rename').click();
-    await says(office.getByRole('dialog'), /Another workstation is called "Office"/);
+    await says(office.getByRole('dialog'), /Another workstation is already named "Office"/);
     await office.getByLabel('Name', { exact: true }).fill('Laser-PC');
     await button(office, 'Rename').click();
     await choose(office, 'Laser-PC', 'Always on');
@@ -132,7 +132,7 @@ describe('a workstation of the shop', () => {
     await gone(workstation(office, 'Laser-PC'));
     await says(fresh.getByRole('main'), /was removed from the shop/);
     await button(fresh, 'Start over…').click();
-    await button(fresh, 'Put aside and start over').click();
+    await button(fresh, 'Archive and start over').click();
     await button(fresh, 'Create shop').waitFor();
   });
 });

@@ -43,7 +43,7 @@ afterEach(async () => {
 });
 
 const console = () => page.getByRole('heading', { level: 1, name: 'Printers' });
-const refused = () => page.getByRole('heading', { name: 'This device is not let in yet' });
+const refused = () => page.getByRole('heading', { name: 'This device does not have access yet' });
 const addPrinter = (id: string) =>
   served.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' });
 
@@ -90,10 +90,10 @@ describe('without one', () => {
     await refused().waitFor();
     await page.getByText('printraft devices add NAME').waitFor();
     await page.getByLabel('Token').fill('nonsense');
-    await page.getByRole('button', { name: 'Let this device in' }).click();
-    await page.getByText(/^The token is of no device/).waitFor();
+    await page.getByRole('button', { name: 'Connect this device' }).click();
+    await page.getByText(/^This token is not valid/).waitFor();
     await page.getByLabel('Token').fill(` ${origin}/#token=${token} `);
-    await page.getByRole('button', { name: 'Let this device in' }).click();
+    await page.getByRole('button', { name: 'Connect this device' }).click();
     await console().waitFor();
   });
 

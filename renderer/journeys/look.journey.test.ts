@@ -53,7 +53,7 @@ describe('light and dark', () => {
     await choose(page, 'Light');
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await isLight(page)).toBe(true);
-    await choose(page, 'As the system');
+    await choose(page, 'System default');
     expect(await isLight(page)).toBe(false);
   });
 
@@ -89,7 +89,7 @@ describe('by keyboard alone', () => {
 
   it('a menu is opened, a form reached, and left again with Esc', async () => {
     const page = await journey().consoles.open(1);
-    await tabTo(page, 'More for MK4S-1');
+    await tabTo(page, 'More actions for MK4S-1');
     await page.keyboard.press('Enter');
     await untilFocused(page, 'New job');
     await pressInMenu(page, 'ArrowDown');
@@ -98,6 +98,6 @@ describe('by keyboard alone', () => {
     await dialog.waitFor();
     await page.keyboard.press('Escape');
     await gone(dialog);
-    await untilFocused(page, 'More for MK4S-1');
+    await untilFocused(page, 'More actions for MK4S-1');
   });
 });

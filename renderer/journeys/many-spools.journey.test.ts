@@ -96,8 +96,8 @@ describe('the list of all spools', () => {
     await search.fill('azure');
     await expect.poll(() => idsIn(page)).toHaveLength(3);
     await says(page.getByRole('main'), '3 of 5 spools');
-    await page.getByRole('checkbox', { name: 'Low or short only' }).check();
-    await says(page.getByRole('main'), 'Nothing found');
+    await page.getByRole('checkbox', { name: 'Low stock only' }).check();
+    await says(page.getByRole('main'), 'No results');
     await button(page, 'Show all spools').click();
     await expect.poll(() => idsIn(page)).toHaveLength(5);
     expect(await search.inputValue()).toBe('');
@@ -137,19 +137,19 @@ describe('many spools at once', () => {
     await says(spoolOf(there, 'S-1'), 'Shelf A1');
     for (const id of ['S-1', 'S-2', 'S-3'])
       await expect.poll(() => spoolOf(there, id).innerText()).not.toContain('Shelf C7');
-    await says(toastsOf(page), 'You took back 3 changes');
+    await says(toastsOf(page), 'You undid 3 changes');
   });
 
   it('all or none: one that cannot be retired is named, and the selection stays', async () => {
     const page = await openList(1);
     await inTheBeginning(page);
-    await page.getByRole('checkbox', { name: 'Select all that are shown' }).focus();
+    await page.getByRole('checkbox', { name: 'Select all shown' }).focus();
     await page.keyboard.press('ControlOrMeta+a');
     await says(bar(page), '5 selected');
     await button(bar(page), 'Retire…').click();
     const ask = dialogOf(page, 'Retire 5 spools?');
     await button(ask, 'Retire 5 spools').click();
-    await says(ask.getByRole('alert'), /The spool S-10 still has jobs\./);
+    await says(ask.getByRole('alert'), /Spool S-10 still has jobs\./);
     await button(ask, 'Keep').click();
     await gone(ask);
     await says(bar(page), '5 selected');
@@ -157,8 +157,8 @@ describe('many spools at once', () => {
     await button(bar(page), 'Retire…').click();
     await submit(dialogOf(page, 'Retire 4 spools?'), 'Retire 4 spools');
     await expect.poll(() => idsIn(page)).toEqual(['S-10']);
-    await says(bar(page), '4 selected', '4 of them not shown by the filters');
-    await button(bar(page), 'Bring back').click();
+    await says(bar(page), '4 selected', '4 hidden by filters');
+    await button(bar(page), 'Restore').click();
     await expect.poll(() => idsIn(page)).toHaveLength(5);
   });
 
@@ -180,7 +180,7 @@ describe('many spools at once', () => {
     await page.keyboard.press('ControlOrMeta+z');
     for (const id of ['S-1', 'S-2', 'S-3'])
       await expect.poll(() => spoolOf(page, id).innerText()).not.toContain('Dry before use');
-    await says(toastsOf(page), 'You took back 3 changes');
+    await says(toastsOf(page), 'You undid 3 changes');
   });
 
   it('say that they are being saved for as long as that takes', async () => {
@@ -211,9 +211,9 @@ describe('many spools at once', () => {
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('black');
     await expect.poll(() => idsIn(page)).toHaveLength(2);
     const [first = '', second = ''] = await idsIn(page);
-    await page.getByRole('checkbox', { name: 'Select all that are shown' }).check();
+    await page.getByRole('checkbox', { name: 'Select all shown' }).check();
     await button(bar(page), 'Weigh one by one…').click();
-    const dialog = dialogOf(page, 'Weigh spool by spool');
+    const dialog = dialogOf(page, 'Weigh spools');
     await says(dialog, first, '1 of 2');
     await page.keyboard.type('abc');
     await page.keyboard.press('Enter');
@@ -222,7 +222,7 @@ describe('many spools at once', () => {
     expect(await field.inputValue()).toBe('abc');
     await field.fill('1,000');
     await page.keyboard.press('Enter');
-    await says(dialog.getByRole('alert'), 'can be read in two ways');
+    await says(dialog.getByRole('alert'), 'is ambiguous');
     await field.fill('412,5');
     await page.keyboard.press('Enter');
     await says(dialog, second, '2 of 2', `${first}: 412.5 g left.`);
@@ -230,7 +230,7 @@ describe('many spools at once', () => {
     await hasFocus(field);
     await page.keyboard.type('88');
     await page.keyboard.press('Enter');
-    await says(dialog, '2 spools were weighed.');
+    await says(dialog, '2 spools weighed.');
     await untilFocused(page, 'Close');
     await page.keyboard.press('Enter');
     await gone(dialog);

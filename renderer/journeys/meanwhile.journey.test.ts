@@ -54,7 +54,7 @@ const elsewhere = (...commands: readonly CommandInput[]) => fillShop(journey().s
 async function screen(name: 'Jobs' | 'Filament') {
   const page = await journey().consoles.open(1);
   await goTo(page, name);
-  if (name === 'Filament') await button(page, 'By product').click();
+  if (name === 'Filament') await button(page, 'By filament').click();
   return page;
 }
 const editJob = async (id: string) =>
@@ -70,7 +70,7 @@ describe('while a form is open', () => {
     const row = jobOf(await screen('Jobs'), 'J-cancel');
     const dialog = await openByButton(row, 'Cancel job', 'Cancel job J-cancel?');
     await elsewhere(start('cancel'));
-    await says(dialog, /Stop the printer/);
+    await says(dialog, /Stop the print on the printer/);
     await dialog.getByRole('textbox').fill('7');
     await submit(dialog, 'Cancel job');
     expect(await recordOf('spools/S-cancel')).toMatchObject({ remainingMg: 893_000 });
@@ -99,7 +99,7 @@ describe('while a form is open', () => {
     const row = spoolOf(await screen('Filament'), 'S-weigh');
     const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
     await elsewhere({ type: 'job.finish', id: 'J-weigh' });
-    await says(dialog, 'Somebody has changed this meanwhile: 850');
+    await says(dialog, 'Someone else just changed this to: 850');
   });
 
   it('the job that is edited ends: what it no longer takes is refused, not dropped', async () => {

@@ -40,10 +40,10 @@ it('a shop that is seen is joined with no name and two clicks, with one at the s
   const [office, fresh] = await Promise.all([member(), newcomer()]);
   await sees(fresh, office.link);
   const shops = fresh.getByRole('region', { name: 'Shops on this network' });
-  await says(shops, 'Northside', 'One workstation is seen, at 127.0.0.1');
+  await says(shops, 'Northside', '1 workstation found at 127.0.0.1');
   const efforts = await Promise.all([fresh, office].map(countEffort));
   await button(shops, 'Join Northside').click();
-  await button(fresh, 'They are the same').click();
+  await button(fresh, 'Codes match').click();
   await button(requestAt(office), 'Approve').click();
   await isMember(fresh);
   expect(await Promise.all(efforts.map((effort) => effort()))).toEqual([
@@ -62,7 +62,7 @@ describe('an invitation', () => {
       `printraft://join/${text}`,
     );
     const field = invitationField(fresh);
-    await says(fresh.getByRole('main'), 'An invitation was handed over.');
+    await says(fresh.getByRole('main'), 'Invitation received.');
     expect(await field.inputValue()).toBe(text);
     expect(fresh.url()).not.toContain('PR1');
     await hasFocus(field);
@@ -75,7 +75,7 @@ describe('an invitation', () => {
     const text = await invite(office);
     await fresh.evaluate((handed) => history.replaceState(null, '', `#/join/${handed}`), text);
     await fresh.reload();
-    await says(fresh.getByRole('main'), 'An invitation was handed over.');
+    await says(fresh.getByRole('main'), 'Invitation received.');
     expect(await invitationField(fresh).inputValue()).toBe(text);
   });
 });
@@ -85,13 +85,13 @@ it('a newcomer is told in German what is in the way, where its window speaks tha
   await fresh.evaluate(() => localStorage.setItem('printraft.language', 'de'));
   await fresh.reload();
   await fresh.getByLabel('Einladung').fill('PR1-nonsense');
-  await button(fresh, 'Damit beitreten').click();
+  await button(fresh, 'Einladung nutzen').click();
   const joining = fresh.getByRole('region', { name: 'Beitritt' });
   await says(joining, /Das Ende oder ein Teil der Einladung fehlt/);
   await button(joining, 'Zurück').click();
   await fresh.getByLabel('Adresse eines Arbeitsplatzes').fill('127.0.0.1:1');
-  await button(fresh, 'Dort anfragen').click();
-  await says(joining, /Unter 127\.0\.0\.1:1 lässt kein Arbeitsplatz jemanden ein/);
+  await button(fresh, 'Verbinden').click();
+  await says(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
 });
 
 it('the first page speaks the language that somebody chooses there, and so does what follows', async () => {
@@ -101,7 +101,7 @@ it('the first page speaks the language that somebody chooses there, and so does 
   await page.getByRole('heading', { level: 1, name: 'Einer Werkstatt beitreten' }).waitFor();
   // What only the app knows of itself is not promised to a browser.
   expect(await button(page, 'Über PrintRaft').count()).toBe(0);
-  await page.getByLabel('Name einer neuen Werkstatt').fill('Halle');
+  await page.getByLabel('Name der Werkstatt').fill('Halle');
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: 'Drucker' }).waitFor();
 });

@@ -73,8 +73,8 @@ describe('two of three are killed', () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(1);
     await Promise.all([shop.kill(2), shop.kill(3)]);
-    await says(noticeOf(page), /^Reading only: waiting for Workstation 2 or Workstation 3\./);
-    await page.getByRole('link', { name: 'Shop health: Reading only' }).waitFor();
+    await says(noticeOf(page), /^Read-only: waiting for Workstation 2 or Workstation 3\./);
+    await page.getByRole('link', { name: 'Shop health: Read-only' }).waitFor();
     await says(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
 
     // A leader that has lost its majority does not know at once.
@@ -83,7 +83,7 @@ describe('two of three are killed', () => {
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, printerFields('majority'));
     await button(dialog, 'Add printer').click();
-    await says(dialog.getByRole('alert'), /Not saved: the shop cannot take changes at the moment/);
+    await says(dialog.getByRole('alert'), /Not saved: the shop cannot save changes right now/);
     await expect.poll(() => page.evaluate(unseen)).toEqual([]);
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('majority'));
 
@@ -119,7 +119,7 @@ describe('a page that is loaded anew', () => {
     await page.reload();
     const again = dialogOf(page, 'Add printer');
     await again.waitFor();
-    await says(again.getByRole('alert'), /not known whether this was saved/);
+    await says(again.getByRole('alert'), /change could not be confirmed/);
     expect(await fieldOf(again, 'Model').inputValue()).toBe('under way');
     for (const number of others(1)) shop.signal(number, 'SIGCONT');
     await shop.untilLed();

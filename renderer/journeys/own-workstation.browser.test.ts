@@ -26,19 +26,19 @@ describe('the workstation of this very page is killed', () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(2);
     await shop.kill(2);
-    await says(noticeOf(page), /^Reading only: PrintRaft on this workstation does not answer/);
+    await says(noticeOf(page), /^Read-only: PrintRaft is not responding on this workstation/);
     await page.getByRole('link', { name: 'Shop health: Not connected' }).waitFor();
     await says(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
     await shop.start(2);
     await gone(noticeOf(page));
-    await page.getByRole('link', { name: 'Shop health: All well' }).waitFor();
+    await page.getByRole('link', { name: 'Shop health: Healthy' }).waitFor();
   });
 
   it('a form sent meanwhile stays as it is, waits for it, and is carried out once', async () => {
     const { shop } = journey();
     const dialog = await fillPrinterForm(journey(), 3, 'own workstation');
     await shop.kill(3);
-    await says(noticeOf(dialog.page()), /does not answer/);
+    await says(noticeOf(dialog.page()), /is not responding/);
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('own workstation'));
     await button(dialog, 'Add printer').click();
     await shop.start(3);

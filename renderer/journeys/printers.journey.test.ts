@@ -50,16 +50,16 @@ describe('the page of a printer', () => {
     await headingOf(page, 'MK4S-1').waitFor();
     await untilFocused(page, 'MK4S-1');
     const part = (name: string) => page.getByRole('region', { name, exact: true });
-    await says(part('State of MK4S-1'), 'Plate to clear', 'J-ANY-bracket.gcode');
+    await says(part('Status of MK4S-1'), 'Plate to clear', 'J-ANY-bracket.gcode');
     expect(await part('Queue').getByRole('listitem').allInnerTexts()).toEqual([
       expect.stringContaining('J-ANY'),
       expect.stringMatching(/J-NAMED\s+For this printer/),
     ]);
-    await says(part('Finished prints'), 'J-OLD-bracket.gcode', '20 g');
+    await says(part('Print history'), 'J-OLD-bracket.gcode', '20 g');
     await says(part('About'), 'Hall 1', 'Any material');
     await tabTo(page, 'Plate is clear');
     await page.keyboard.press('Enter');
-    await says(part('State of MK4S-1'), 'Free');
+    await says(part('Status of MK4S-1'), 'Idle');
     await page.goBack();
     await headingOf(page, 'Printers').waitFor();
     await untilFocused(page, 'MK4S-1');
@@ -68,7 +68,7 @@ describe('the page of a printer', () => {
   it('says where there is no such printer, and leads back', async () => {
     const page = await journey().consoles.open(1);
     await goToAddress(page, '#/printers/NO-SUCH');
-    await headingOf(page, 'There is no printer NO-SUCH').waitFor();
+    await headingOf(page, 'Printer NO-SUCH not found').waitFor();
     await page.getByRole('link', { name: 'All printers' }).click();
     await printerOf(page, 'MK4S-1').waitFor();
   });
@@ -77,8 +77,8 @@ describe('the page of a printer', () => {
 it('what prints says how far it is, and that this is an estimate', async () => {
   const page = await journey().consoles.open(2);
   const card = printerOf(page, 'XL-1');
-  await says(card, /^\d+ % \(estimated\) · done /m);
-  const bar = card.getByRole('progressbar', { name: 'Progress of J-NOW, estimated' });
+  await says(card, /^\d+% \(estimated\) · ETA /m);
+  const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
 
@@ -95,8 +95,8 @@ describe('printers in groups', () => {
     await printerOf(page, 'MK4S-1').waitFor();
     await page.getByLabel('Group', { exact: true }).selectOption({ label: 'Hall 1' });
     await gone(printerOf(page, 'XL-1'));
-    await page.getByLabel('State', { exact: true }).selectOption({ label: 'Printing' });
-    await page.getByText('No printer is in this group and state.').waitFor();
+    await page.getByLabel('Status', { exact: true }).selectOption({ label: 'Printing' });
+    await page.getByText('No printers match these filters.').waitFor();
     await page.getByRole('button', { name: 'Show all' }).click();
     await printerOf(page, 'XL-1').waitFor();
   });
@@ -104,13 +104,13 @@ describe('printers in groups', () => {
 
 it('the wall is opened and left by keyboard, and shows what needs a hand first', async () => {
   const page = await journey().consoles.open(3);
-  await tabTo(page, 'Wall');
+  await tabTo(page, 'Wall display');
   await page.keyboard.press('Enter');
-  await page.getByRole('link', { name: 'Close the wall' }).waitFor();
+  await page.getByRole('link', { name: 'Close wall display' }).waitFor();
   expect(await page.getByRole('navigation').count()).toBe(0);
-  await says(printerOf(page, 'XL-1'), 'Printing', 'J-NOW-bracket.gcode', /left/, /≈ \d+ %/);
-  expect(await page.title()).toMatch(/^Wall of printers · /);
+  await says(printerOf(page, 'XL-1'), 'Printing', 'J-NOW-bracket.gcode', /left/, /≈ \d+%/);
+  expect(await page.title()).toMatch(/^Wall display · /);
   await page.keyboard.press('Escape');
   await headingOf(page, 'Printers').waitFor();
-  await untilFocused(page, 'Wall');
+  await untilFocused(page, 'Wall display');
 });

@@ -51,7 +51,7 @@ const told = (page: Page, what: string | RegExp) =>
   says(
     page
       .getByRole('status')
-      .filter({ hasText: /place|Place/ })
+      .filter({ hasText: /position|Position/ })
       .last(),
     what,
   );
@@ -73,7 +73,7 @@ async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
 }
 
 async function choose(page: Page, id: string, item: string): Promise<void> {
-  await button(jobOf(page, id), `More for ${id}`).click();
+  await button(jobOf(page, id), `More actions for ${id}`).click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
@@ -86,9 +86,9 @@ describe('the queue', () => {
     await ordered(page, 'HIGH A B C D HELD');
     await handleOf(page, 'J-C').focus();
     await page.keyboard.press('Space');
-    await told(page, 'Job J-C picked up, place 4 of 6.');
+    await told(page, 'Job J-C picked up, position 4 of 6.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Place 3 of 6, in front of J-B.');
+    await told(page, 'Position 3 of 6, before J-B.');
     await page.keyboard.press('Space');
     await ordered(page, 'HIGH A C B D HELD');
     // Whoever moved it goes on from there.
@@ -98,11 +98,11 @@ describe('the queue', () => {
 
     // In front of a job of another priority it takes that one's.
     await page.keyboard.press('Space');
-    await told(page, 'Job J-C picked up, place 3 of 6.');
+    await told(page, 'Job J-C picked up, position 3 of 6.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Place 2 of 6, in front of J-A.');
+    await told(page, 'Position 2 of 6, before J-A.');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'Place 1 of 6, in front of J-HIGH. Its priority becomes: High.');
+    await told(page, 'Position 1 of 6, before J-HIGH. Priority changes to High.');
     await page.keyboard.press('Escape');
     await ordered(page, 'HIGH A C B D HELD');
   });
@@ -111,22 +111,22 @@ describe('the queue', () => {
     const page = await jobs(1);
     await ordered(page, 'HIGH A C B D HELD');
     await pressed(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
-    await told(page, 'Given up: job J-D stays at place 5 of 6.');
+    await told(page, 'Move cancelled: job J-D stays at position 5 of 6.');
     await ordered(page, 'HIGH A C B D HELD');
     await pressed(page, 'J-D', ['Space', 'ArrowUp', 'Space']);
-    await told(page, 'Job J-D put down at place 4 of 6.');
+    await told(page, 'Job J-D dropped at position 4 of 6.');
     await ordered(page, 'HIGH A C D B HELD');
   });
 
   it.skipIf(byKeys)('is sorted with a mouse, on every workstation', async () => {
     const [page, elsewhere] = [await jobs(1), await jobs(2)];
     await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
-    await says(page.locator('.sort-hint'), 'Place 2 of 6, in front of J-A.');
+    await says(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
     await page.mouse.up();
     await ordered(page, 'HIGH D A C B HELD');
     await ordered(elsewhere, 'HIGH D A C B HELD');
     await drag(page, handleOf(page, 'J-A'), handleOf(page, 'J-HIGH'));
-    await says(page.locator('.sort-hint'), 'Place 1 of 6, in front of J-HIGH.');
+    await says(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.');
     await page.mouse.up();
     await ordered(page, 'A HIGH D C B HELD');
     await says(jobOf(page, 'J-A'), 'High');
@@ -138,14 +138,14 @@ describe('the queue', () => {
     await ordered(page, 'HIGH A D C B HELD');
     await choose(page, 'J-D', 'Move up');
     await ordered(elsewhere, 'HIGH D A C B HELD');
-    await choose(page, 'J-A', 'Move to the top');
+    await choose(page, 'J-A', 'Move to top');
     await ordered(page, 'A HIGH D C B HELD');
     await says(jobOf(page, 'J-A'), 'High');
   });
 
   it('is moved to its end by the menu', async () => {
     const page = await jobs(3);
-    await choose(page, 'J-D', 'Move to the bottom');
+    await choose(page, 'J-D', 'Move to bottom');
     await ordered(page, 'A HIGH C B D HELD');
   });
 
@@ -155,9 +155,7 @@ describe('the queue', () => {
     await expect.poll(() => handlesIn(page).count()).toBe(1);
     const handle = handleOf(page, 'J-C');
     expect(await handle.getAttribute('aria-disabled')).toBe('true');
-    expect(await handle.getAttribute('title')).toBe(
-      'Clear the search to sort: only a part of the queue is shown',
-    );
+    expect(await handle.getAttribute('title')).toBe('Clear search to reorder the queue');
   });
 });
 
@@ -168,26 +166,26 @@ describe('the board', () => {
     const column = (name: string) => page.getByRole('region', { name, exact: true });
     const card = (name: string, id: string) =>
       column(name).getByRole('article', { name: `Job ${id}`, exact: true });
-    await says(card('Waiting', 'J-HELD'), 'J-HELD.gcode', 'On hold');
-    await says(card('Waiting', 'J-C'), 'Fits MK4S-1');
-    await button(card('Waiting', 'J-C'), 'Start').click();
+    await says(card('Queued', 'J-HELD'), 'J-HELD.gcode', 'On hold');
+    await says(card('Queued', 'J-C'), 'Can print on MK4S-1');
+    await button(card('Queued', 'J-C'), 'Start').click();
     await card('Printing', 'J-C').waitFor();
     await says(card('Printing', 'J-C'), 'MK4S-1', 'S-1');
-    await says(card('Waiting', 'J-B'), 'MK4S-1: printing');
+    await says(card('Queued', 'J-B'), 'MK4S-1: printing');
     await button(card('Printing', 'J-C'), 'Finish').click();
     await card('Done today', 'J-C').waitFor();
-    await says(column('Printing'), 'Nothing prints.');
+    await says(column('Printing'), 'Nothing is printing.');
 
     await handleOf(page, 'J-D').focus();
     await page.keyboard.press('Space');
     await told(page, 'Job J-D picked up');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'in front of J-B');
+    await told(page, 'before J-B');
     await page.keyboard.press('Space');
     await ordered(page, 'A HIGH D B HELD');
 
     await page.reload();
-    await column('Waiting').waitFor();
+    await column('Queued').waitFor();
   });
 });
 
@@ -201,10 +199,10 @@ describe('a move that cannot be saved', () => {
     await page.keyboard.press('Space');
     await told(page, 'Job J-B picked up');
     await page.keyboard.press('ArrowUp');
-    await told(page, 'in front of J-D');
+    await told(page, 'before J-D');
     await page.keyboard.press('Space');
-    await told(page, 'Job J-B put down at place 3 of 5.');
-    await says(jobOf(page, 'J-B'), /not known whether this was saved|Not saved: /);
+    await told(page, 'Job J-B dropped at position 3 of 5.');
+    await says(jobOf(page, 'J-B'), /change could not be confirmed|Not saved: /);
     await ordered(page, 'A HIGH D B HELD');
     await shop.startAll();
   });

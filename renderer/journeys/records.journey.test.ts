@@ -47,7 +47,7 @@ describe('what is entered at one workstation', () => {
     const [here, there] = await Promise.all([consoles.open(1), consoles.open(2)]);
     await printerOf(there, 'MK4S-1').waitFor();
     const dialog = await openByButton(here, 'Add printer', 'Add printer');
-    await fill(dialog, { Maker: 'Voron', Model: '2.4 350', ID: 'Voron-24', Note: 'Enclosed' });
+    await fill(dialog, { Manufacturer: 'Voron', Model: '2.4 350', ID: 'Voron-24', Note: 'Enclosed' });
     await submit(dialog, 'Add printer');
     await printerOf(here, 'Voron-24').waitFor();
     await says(printerOf(there, 'Voron-24'), /Voron 2\.4 350/, /Enclosed/);
@@ -56,7 +56,7 @@ describe('what is entered at one workstation', () => {
   it('is numbered by the shop where nobody chose an id', async () => {
     const page = await journey().consoles.open(3);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
-    await fill(dialog, { Maker: 'Creality', Model: 'K1 Max' });
+    await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
     await submit(dialog, 'Add printer');
     await says(page.getByRole('main'), /Creality K1 Max/);
     await page.getByRole('article', { name: /^Printer PR-\d{4}$/ }).waitFor();
@@ -67,10 +67,10 @@ describe('what is entered at one workstation', () => {
     await goTo(page, 'Filament');
     const filament = await openByButton(page, 'Add filament', 'Add filament');
     await fill(filament, {
-      Maker: 'eSun',
+      Manufacturer: 'eSun',
       Material: 'ABS',
       Colour: 'Fire Engine Red',
-      'Colour value': '#C1121F',
+      'Hex colour': '#C1121F',
       ID: 'F-RED',
     });
     await submit(filament, 'Add filament');
@@ -79,7 +79,7 @@ describe('what is entered at one workstation', () => {
 
     const spool = await openByButton(card, 'Add spool', 'Add spool');
     expect(await fieldOf(spool, 'Filament').inputValue()).toBe('F-RED');
-    await fill(spool, { 'Net weight when full (g)': '1000', 'Remaining (g)': '412,5', ID: 'S-RED' });
+    await fill(spool, { 'Initial weight (g)': '1000', 'Remaining (g)': '412,5', ID: 'S-RED' });
     await submit(spool, 'Add spool');
     await says(spoolOf(page, 'S-RED'), /413 g of 1000 g/);
 
@@ -93,8 +93,8 @@ describe('what is entered at one workstation', () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
-    await fill(dialog, { 'Filament is': 'new' });
-    await fill(dialog, { Maker: 'Polymaker', Material: 'PETG', Colour: 'Teal', ID: 'S-TEAL' });
+    await fill(dialog, { 'Filament to use': 'new' });
+    await fill(dialog, { Manufacturer: 'Polymaker', Material: 'PETG', Colour: 'Teal', ID: 'S-TEAL' });
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ has: spoolOf(page, 'S-TEAL') });
     await says(card, /Teal/, /Polymaker PETG/);
@@ -124,13 +124,13 @@ describe('a job', () => {
 
     await button(printerOf(wall, 'MK4S-1'), 'Start').click();
     await says(printerOf(wall, 'MK4S-1'), /Printing/, /J-LIFE/);
-    await says(jobOf(page, 'J-LIFE'), /Running/);
+    await says(jobOf(page, 'J-LIFE'), /Printing/);
 
     await button(jobOf(page, 'J-LIFE'), 'Finish').click();
     await says(jobOf(page, 'J-LIFE'), /Done/);
     await says(printerOf(wall, 'MK4S-1'), /Plate to clear/);
     await button(printerOf(wall, 'MK4S-1'), 'Plate is clear').click();
-    await says(printerOf(wall, 'MK4S-1'), /Free/);
+    await says(printerOf(wall, 'MK4S-1'), /Idle/);
     await goTo(wall, 'Filament');
     await says(spoolOf(wall, 'S-BLACK'), /880 g of 1000 g/);
   });
@@ -172,7 +172,7 @@ describe('a job', () => {
       await submit(dialog, 'Create job');
     }
     await button(jobOf(page, 'J-FIRST'), 'Start').click();
-    await says(jobOf(page, 'J-FIRST'), /Running/);
+    await says(jobOf(page, 'J-FIRST'), /Printing/);
     await button(jobOf(page, 'J-SECOND'), 'Start').click();
     await says(jobOf(page, 'J-SECOND').getByRole('status'), /XL-1 is still printing J-FIRST\./);
     await says(jobOf(page, 'J-SECOND'), /Queued/);
@@ -184,7 +184,7 @@ describe('what is out of use', () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
-    await fill(dialog, { 'Filament is': 'new', Colour: 'Old Grey', ID: 'S-OLD' });
+    await fill(dialog, { 'Filament to use': 'new', Colour: 'Old Grey', ID: 'S-OLD' });
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ hasText: 'Old Grey' });
     await submit(
@@ -203,7 +203,7 @@ describe('what is out of use', () => {
     const page = await journey().consoles.open(2);
     const ask = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
     await button(ask, 'Retire printer').click();
-    await says(ask.getByRole('alert'), /The printer XL-1 still has jobs\./);
+    await says(ask.getByRole('alert'), /Printer XL-1 still has jobs\./);
     await button(ask, 'Keep').click();
     await gone(ask);
     await printerOf(page, 'XL-1').waitFor();
@@ -220,7 +220,7 @@ describe('what is out of use', () => {
     await says(toastsOf(page), /You retired printer OLD-1/);
     await button(toastsOf(page), 'Undo').click();
     await printerOf(page, 'OLD-1').waitFor();
-    await says(toastsOf(page), /You took back “retired printer OLD-1”/);
+    await says(toastsOf(page), /You undid “retired printer OLD-1”/);
     await retire();
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -234,9 +234,9 @@ describe('a refusal', () => {
   it('stands at the id that is taken, and the form stays as it is', async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
-    await fill(dialog, { Maker: 'Prusa', Model: 'XL', ID: 'XL-1', Note: 'second' });
+    await fill(dialog, { Manufacturer: 'Prusa', Model: 'XL', ID: 'XL-1', Note: 'second' });
     await button(dialog, 'Add printer').click();
-    await refusedAt(dialog, 'ID', /There is a printer with the id XL-1 already\./);
+    await refusedAt(dialog, 'ID', /There is already a printer with the ID XL-1\./);
     expect(await fieldOf(dialog, 'Note').inputValue()).toBe('second');
     await fill(dialog, { ID: 'XL-2' });
     await submit(dialog, 'Add printer');
@@ -254,7 +254,7 @@ describe('a refusal', () => {
       'Filament needed (g)': '5000',
     });
     await button(dialog, 'Create job').click();
-    await refusedAt(dialog, 'Filament needed (g)', /5000 g are needed/);
+    await refusedAt(dialog, 'Filament needed (g)', /5000 g needed/);
     expect(await fieldOf(dialog, 'File').inputValue()).toBe('big.gcode');
   });
 
@@ -262,8 +262,8 @@ describe('a refusal', () => {
     const page = await journey().consoles.open(3);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page, 'Add filament', 'Add filament');
-    await fill(dialog, { Maker: 'prusament', Material: 'PLA', Colour: 'GALAXY BLACK' });
+    await fill(dialog, { Manufacturer: 'prusament', Material: 'PLA', Colour: 'GALAXY BLACK' });
     await button(dialog, 'Add filament').click();
-    await refusedAt(dialog, 'Colour', /on record already, as F-0001/);
+    await refusedAt(dialog, 'Colour', /already exists as F-0001/);
   });
 });

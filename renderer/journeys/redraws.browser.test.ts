@@ -42,7 +42,7 @@ describe('a change of one printer of many', () => {
   it('draws its card, and how many do what, where it does something else', async () => {
     const page = await openCounted();
     await carryOut({ type: 'printer.maintain', id: 'P-7', on: true });
-    await says(page.getByRole('article', { name: CHANGED, exact: true }), 'In maintenance');
+    await says(page.getByRole('article', { name: CHANGED, exact: true }), 'Maintenance');
     const redraws = await takeRedraws(page);
     expect(new Set(redraws)).toEqual(new Set(['screen', CHANGED]));
   });

@@ -15,7 +15,7 @@ describe('the settings', () => {
     // One tab stop, and the arrows go on from there.
     await page.keyboard.press('ArrowLeft');
     expect(await page.evaluate(() => document.documentElement.dataset.theme)).toBe('light');
-    await theme.getByRole('radio', { name: 'As the system' }).check();
+    await theme.getByRole('radio', { name: 'System default' }).check();
 
     await page.getByRole('radio', { name: 'Deutsch' }).check();
     await page.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
@@ -26,24 +26,24 @@ describe('the settings', () => {
     await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
     const system = page
       .getByRole('radiogroup', { name: 'Language' })
-      .getByRole('radio', { name: 'As the system' });
+      .getByRole('radio', { name: 'System default' });
     await system.check();
   });
 
   it('take a name off this computer, and nobody works under it any more', async () => {
     const page = await journey().consoles.open(1);
-    await button(page, 'Who works here?').click();
-    await page.getByRole('menuitem', { name: 'Another name' }).click();
-    const dialog = dialogOf(page, 'Who works here?');
+    await button(page, 'Select operator').click();
+    await page.getByRole('menuitem', { name: 'Add a name' }).click();
+    const dialog = dialogOf(page, 'Select operator');
     await fieldOf(dialog, 'Name').fill('Ada');
     await button(dialog, 'Use this name').click();
     await gone(dialog);
     await goTo(page, 'Settings');
-    const people = page.getByRole('region', { name: 'Who works here' });
-    await says(people, 'Ada', 'works here now');
+    const people = page.getByRole('region', { name: 'Operators' });
+    await says(people, 'Ada', 'current operator');
     await button(people, 'Remove Ada').click();
-    await says(people, 'Ada is not offered here any more.', 'Nobody has given a name');
-    await button(page, 'Who works here?').waitFor();
+    await says(people, 'Ada was removed from the list.', 'No operators yet');
+    await button(page, 'Select operator').waitFor();
   });
 
   it(isApp ? 'show what the app has to set and to tell' : 'show nothing that only the app has', async () => {
@@ -54,11 +54,11 @@ describe('the settings', () => {
     if (!isApp) {
       await says(page.getByRole('region', { name: 'About PrintRaft' }), /Build/);
       expect(await ofTheApp.count()).toBe(1);
-      expect(await page.getByRole('button', { name: /diagnosis|logs/ }).count()).toBe(0);
+      expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(0);
       return;
     }
     await expect.poll(() => ofTheApp.count()).toBe(3);
-    const finished = page.getByRole('switch', { name: 'Finished prints' });
+    const finished = page.getByRole('switch', { name: 'Print history' });
     expect(await finished.isChecked()).toBe(true);
     await finished.press('Space');
     await expect.poll(() => finished.isChecked()).toBe(false);

@@ -30,7 +30,7 @@ const journey = startJourney([
 ]);
 
 async function choose(page: Page, of: string, item: string): Promise<void> {
-  await button(page.getByRole('main'), `More for ${of}`).click();
+  await button(page.getByRole('main'), `More actions for ${of}`).click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
@@ -39,9 +39,9 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   const page = await consoles.open(1);
 
   // Who works here.
-  await button(page, 'Who works here?').click();
-  await page.getByRole('menuitem', { name: 'Another name…' }).click();
-  const who = dialogOf(page, 'Who works here?');
+  await button(page, 'Select operator').click();
+  await page.getByRole('menuitem', { name: 'Add a name…' }).click();
+  const who = dialogOf(page, 'Select operator');
   await fill(who, { Name: 'Ada' });
   await submit(who, 'Use this name');
   await button(page, 'Operator: Ada').waitFor();
@@ -49,7 +49,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   // A printer with two slots, and a spool in the second.
   const printer = await openByButton(page, 'Add printer', 'Add printer');
   await fill(printer, {
-    Maker: 'Prusa',
+    Manufacturer: 'Prusa',
     Model: 'XL',
     ID: 'XL-1',
     'Spool slots': '2',
@@ -72,28 +72,28 @@ it('a shift: from who works here to what was done, and one thing taken back', as
     'Filament needed (g)': '100',
     Copies: '2',
     ID: 'J-CLIP',
-    'Time for a copy': '2:00',
+    'Print time': '2:00',
   });
   await submit(job, 'Create job');
   const row = jobOf(page, 'J-CLIP');
   await says(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
-  expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 from S-TEAL');
+  expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
 
   // Started by one click, it fails; what is proposed is little, as it has just begun, and is mended by hand.
   await button(row, 'Start').click();
-  await says(row, /Running/, /XL-1/);
+  await says(row, /Printing/, /XL-1/);
   await goTo(page, 'Printers');
   await button(card, 'Failed…').click();
   const failed = dialogOf(page, 'J-CLIP failed on XL-1?');
   expect(Number(await fieldOf(failed, 'Filament used (g)').inputValue())).toBeLessThan(5);
-  expect(await fieldOf(failed, 'Try this copy again').isChecked()).toBe(true);
+  expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
   await fill(failed, { 'Filament used (g)': '12.5' });
-  await submit(failed, 'Book as failed');
+  await submit(failed, 'Mark as failed');
   await says(card, /Plate to clear/, /Next\s+J-CLIP/);
 
   // The plate is cleared, and then with the next start.
   await button(card, 'Plate is clear').click();
-  await says(card, /Free/);
+  await says(card, /Idle/);
   await button(card, 'Start').click();
   await says(card, /Printing/);
   await button(card, 'Finish').click();
@@ -129,21 +129,21 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await says(
     main,
     /Ada added printer XL-1/,
-    /Ada put spool S-TEAL into XL-1, slot 2/,
+    /Ada loaded spool S-TEAL into XL-1, slot 2/,
     /Ada added job J-CLIP: clip\.gcode/,
-    /Ada started job J-CLIP on XL-1 from S-TEAL/,
-    /Ada booked a failed copy of job J-CLIP on XL-1: 12\.5 g used/,
-    /Ada cleared the plate of XL-1/,
+    /Ada started job J-CLIP on XL-1 with S-TEAL/,
+    /Ada recorded a failed print of job J-CLIP on XL-1: 12\.5 g used/,
+    /Ada cleared the plate on XL-1/,
     /Ada finished job J-CLIP on XL-1: 100 g used/,
-    /Ada took back “finished job J-CLIP on XL-1/,
+    /Ada undid “finished job J-CLIP on XL-1/,
     /Ada weighed spool S-TEAL: 787\.5 g → 78 g \(misread\)/,
-    /Ada took back “weighed spool S-TEAL: 787\.5 g → 78 g/,
-    /Ada edited printer XL-1: note nothing → By the door/,
+    /Ada undid “weighed spool S-TEAL: 787\.5 g → 78 g/,
+    /Ada edited printer XL-1: note none → By the door/,
   );
   const entry = main.getByRole('listitem').filter({ hasText: 'Ada edited printer XL-1' });
   await button(entry, 'Undo').click();
-  await says(main, /Ada took back “edited printer XL-1: note nothing → By the door”/);
-  await says(entry.first(), /taken back/);
+  await says(main, /Ada undid “edited printer XL-1: note none → By the door”/);
+  await says(entry.first(), /undone/);
   await goTo(page, 'Printers');
   await expect.poll(() => card.innerText()).not.toContain('By the door');
 
@@ -156,7 +156,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
     expect(file.suggestedFilename()).toBe('activity.csv');
     const csv = await readFile(await file.path(), 'utf8');
     expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,what');
-    expect(csv).toContain(',cleared the plate of XL-1\r\n');
+    expect(csv).toContain(',cleared the plate on XL-1\r\n');
   }
 
   // It can be found by words, and another workstation tells the same.
@@ -170,12 +170,12 @@ it('a shift: from who works here to what was done, and one thing taken back', as
 it('a printer goes into maintenance, and back to work', async () => {
   const page = await journey().consoles.open(2);
   const card = printerOf(page, 'XL-1');
-  await choose(page, 'XL-1', 'Into maintenance');
-  await says(card, /In maintenance/);
-  await choose(page, 'XL-1', 'Back to work');
-  await says(card, /Free/);
-  await button(card, 'Take out S-TEAL').click();
-  await gone(button(card, 'Take out S-TEAL'));
+  await choose(page, 'XL-1', 'Start maintenance');
+  await says(card, /Maintenance/);
+  await choose(page, 'XL-1', 'End maintenance');
+  await says(card, /Idle/);
+  await button(card, 'Unload S-TEAL').click();
+  await gone(button(card, 'Unload S-TEAL'));
 });
 
 it('a job is started on a printer that it does not fit, by whoever overrules what is in the way', async () => {
@@ -188,14 +188,14 @@ it('a job is started on a printer that it does not fit, by whoever overrules wha
   await choose(page, 'J-WIDE', 'Start anyway…');
   const start = dialogOf(page, 'Start J-WIDE anyway');
   await fill(start, { Printer: 'XL-1', Spool: 'S-TEAL' });
-  await says(start, /You overrule:/, /0\.8 mm nozzle wanted, has 0\.4, 0\.6 mm/);
+  await says(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
   await submit(start, 'Start anyway');
-  await says(jobOf(page, 'J-WIDE'), /Running/, /XL-1/);
+  await says(jobOf(page, 'J-WIDE'), /Printing/, /XL-1/);
   await button(jobOf(page, 'J-WIDE'), 'Finish').click();
   await says(jobOf(page, 'J-WIDE'), /Done/);
   await goTo(page, 'Printers');
   await button(printerOf(page, 'XL-1'), 'Plate is clear').click();
-  await says(printerOf(page, 'XL-1'), /Free/);
+  await says(printerOf(page, 'XL-1'), /Idle/);
 });
 
 it('the queue is put in order, held, and gone on with', async () => {
@@ -212,7 +212,7 @@ it('the queue is put in order, held, and gone on with', async () => {
     (await queue.getByRole('rowheader').allInnerTexts()).map((text) => text.trim()).join(' ');
   const ordered = (wanted: string) => expect.poll(order).toBe(wanted);
   await ordered('J-A J-B J-C');
-  await choose(page, 'J-C', 'Move to the top');
+  await choose(page, 'J-C', 'Move to top');
   await ordered('J-C J-A J-B');
   await choose(page, 'J-C', 'Move down');
   await ordered('J-A J-C J-B');
@@ -221,7 +221,7 @@ it('the queue is put in order, held, and gone on with', async () => {
   await choose(page, 'J-B', 'Hold');
   await says(jobOf(page, 'J-B'), /On hold/);
   await gone(button(jobOf(page, 'J-B'), 'Start'));
-  await button(jobOf(page, 'J-B'), 'Go on').click();
+  await button(jobOf(page, 'J-B'), 'Resume').click();
   await button(jobOf(page, 'J-B'), 'Start').waitFor();
   await choose(page, 'J-A', 'Print again');
   await expect.poll(async () => await queue.getByRole('rowheader').count()).toBe(4);

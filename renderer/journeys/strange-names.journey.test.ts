@@ -210,7 +210,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       .first()
       .click();
     await page
-      .getByRole('region', { name: /^Just done/ })
+      .getByRole('region', { name: /^Recent changes/ })
       .getByRole('listitem')
       .first()
       .waitFor();

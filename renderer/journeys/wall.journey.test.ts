@@ -99,10 +99,10 @@ const statesOf = (page: Page) =>
 
 describe('24 printers on a television', () => {
   it.each([
-    ['en', 'light', ['Failed', 'Plate to clear', 'Printing', 'Free', 'Maintenance']],
-    ['en', 'dark', ['Failed', 'Plate to clear', 'Printing', 'Free', 'Maintenance']],
-    ['de', 'light', ['Fehldruck', 'Platte räumen', 'Druckt', 'Frei', 'Wartung']],
-    ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Druckt', 'Frei', 'Wartung']],
+    ['en', 'light', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['en', 'dark', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['de', 'light', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
   ] as const)('are read across the room without scrolling: %s, %s', async (language, theme, words) => {
     await openWall(TELEVISION, theme, language);
     await expect.poll(() => page.getByRole('article').count(), { timeout: PATIENCE_MS }).toBe(PRINTERS);
@@ -141,7 +141,7 @@ describe('a wall with more printers than room', () => {
     await button(page, 'Pause').click();
     await page.clock.runFor(16_000);
     await shows('Page 2 of 2');
-    await button(page, 'Go on').click();
+    await button(page, 'Resume').click();
     await page.clock.runFor(15_000);
     await shows('Page 1 of 2');
   });
@@ -172,7 +172,7 @@ describe('a wall with more printers than room', () => {
       return;
     }
     await button(page, 'Full screen').click();
-    await button(page, 'Leave full screen').click();
+    await button(page, 'Exit full screen').click();
     await button(page, 'Full screen').waitFor();
   });
 });

@@ -213,7 +213,7 @@ describe('what is kept', () => {
   });
 
   it.each([
-    ['an hour', DAY_MS / 24],
+    ['1 hour', DAY_MS / 24],
     ['a month', 30 * DAY_MS],
   ])('is there after the clock was set back by %s, and for a week from then on', async (_, back) => {
     const { open, shelf, pass } = browser();

@@ -24,8 +24,8 @@ describe('a change of who belongs', () => {
   });
 
   it.each<[ErrorCode, string]>([
-    ['unavailable', 'Not done: nothing can be changed at the moment. Try again in a while.'],
-    ['unknownOutcome', 'Perhaps done: the connection was lost before the answer came.'],
+    ['unavailable', 'The shop cannot save changes right now. Try again later.'],
+    ['unknownOutcome', 'The connection was lost. The change may or may not have been saved.'],
     ['badRequest', 'name: must not be empty'],
   ])('that fails by %s is a sentence', async (code, sentence) => {
     const transport = fakeTransport();

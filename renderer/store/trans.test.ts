@@ -18,7 +18,7 @@ it('a text with something drawn in its middle is said whole, in any language, an
         components: { moment: createElement('time', { dateTime: '1' }), since: createElement('b') },
       }),
     );
-  expect(drawn(ENGLISH)).toBe('Shown is what was known at <time dateTime="1"></time>, <b></b> ago.');
-  expect(drawn(createWords({ language: 'de', locale: 'de' }))).toMatch(/^Gezeigt ist, was um <time/);
+  expect(drawn(ENGLISH)).toBe('Last synced <time dateTime="1"></time>, <b></b> ago.');
+  expect(drawn(createWords({ language: 'de', locale: 'de' }))).toMatch(/^Zuletzt synchronisiert: <time/);
   expect(complaints).not.toHaveBeenCalled();
 });

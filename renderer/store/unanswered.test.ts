@@ -81,7 +81,7 @@ describe('what a button sent', () => {
   });
 
   it.each([
-    ['an hour', -1, true],
+    ['1 hour', -1, true],
     ['a month', -720, false],
   ])('can be asked for after the clock was set back by %s: by %i h, %s', async (_, hours, canAsk) => {
     const { open, pass } = browser();
@@ -137,7 +137,7 @@ describe('a window that is opened again', () => {
     await tellLeft({ left }, () => ENGLISH);
     const said = () => useDesk.getState().notices.page;
     expect(said()).toMatchObject({ doubt: null });
-    expect(said()?.text).toContain('before this was confirmed: job J-1.');
+    expect(said()?.text).toContain('before this change was confirmed: job J-1.');
     setNotice('page', null);
     expect(said()?.doubt?.key).toBe('one');
     setNotice('page', null);

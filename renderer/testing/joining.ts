@@ -12,7 +12,7 @@ export async function addFirstPrinter(page: Page): Promise<void> {
   await button(page, 'Add printer').first().click();
   const dialog = dialogOf(page, 'Add printer');
   await dialog.waitFor();
-  await fill(dialog, { Maker: 'Prusa', Model: 'MINI' });
+  await fill(dialog, { Manufacturer: 'Prusa', Model: 'MINI' });
   await submit(dialog, 'Add printer');
   await says(page.getByRole('main'), 'MINI');
 }
@@ -21,12 +21,12 @@ export async function addFirstPrinter(page: Page): Promise<void> {
 export async function invite(member: Page, label = ''): Promise<string> {
   await goTo(member, 'Shop');
   await button(member, 'Add a workstation').click();
-  if (label !== '') await member.getByLabel('For whom').fill(label);
-  await button(member, 'Make an invitation').click();
+  if (label !== '') await member.getByLabel('Label').fill(label);
+  await button(member, 'Create invitation').click();
   const text = await member.getByLabel('Invitation', { exact: true }).innerText();
-  const link = await member.getByLabel('As a link', { exact: true }).innerText();
+  const link = await member.getByLabel('Link', { exact: true }).innerText();
   expect(link).toBe(`printraft://join/${text}`);
-  await member.getByRole('img', { name: 'The invitation as a QR code' }).waitFor();
+  await member.getByRole('img', { name: 'Invitation QR code' }).waitFor();
   await button(member, 'Done').click();
   return text;
 }
@@ -36,7 +36,7 @@ export const invitationField = (newcomer: Page) => newcomer.getByLabel('Invitati
 
 export async function joinWith(newcomer: Page, invitation: string): Promise<void> {
   await invitationField(newcomer).fill(invitation);
-  await button(newcomer, 'Join with it').click();
+  await button(newcomer, 'Use invitation').click();
 }
 
 /** What a newcomer is told of its attempt. */

@@ -35,7 +35,7 @@ export const noticeOf = (page: Page) =>
   page.getByRole('region', { name: 'Notice', exact: true, includeHidden: true });
 
 /** What was just done in this window. */
-export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Just done/ });
+export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Recent changes/ });
 /** The one that says so. */
 export const toastOf = (page: Page, said: string) =>
   toastsOf(page).getByRole('listitem').filter({ hasText: said });
@@ -56,7 +56,7 @@ export async function openByButton(within: Page | Locator, name: string, title: 
 
 /** Opens a dialog by the menu of a record. */
 export async function openByMenu(card: Locator, id: string, item: string, title: string): Promise<Locator> {
-  await button(card, `More for ${id}`).click();
+  await button(card, `More actions for ${id}`).click();
   await card.page().getByRole('menuitem', { name: item, exact: true }).click();
   const dialog = dialogOf(card.page(), title);
   await dialog.waitFor();

@@ -6,9 +6,9 @@ import type { Journey } from './journey.ts';
 import { fill, openByButton, sendButton } from './pages.ts';
 import { listOf } from './records-of.ts';
 
-export const PRINTER_LABELS = ['Maker', 'Model', 'Note'];
+export const PRINTER_LABELS = ['Manufacturer', 'Model', 'Note'];
 /** The shop gives the ids, so that a command carried out twice would show as two printers. */
-export const printerFields = (model: string) => ({ Maker: 'Prusa', Model: model, Note: 'New' });
+export const printerFields = (model: string) => ({ Manufacturer: 'Prusa', Model: model, Note: 'New' });
 
 /** A filled form for a new printer, at the workstation of that number. */
 export async function fillPrinterForm(

@@ -47,24 +47,24 @@ const EVERYTHING: readonly (readonly [CommandInput, string])[] = [
   ],
   [
     { type: 'filament.edit', id: 'F-1', priceCents: 2_490, nozzleC: 215 },
-    'edited filament F-1: price nothing → 24.90, nozzle temperature nothing → 215 °C',
+    'edited filament F-1: price none → 24.90, nozzle temperature none → 215 °C',
   ],
-  [{ type: 'spool.edit', id: 'S-1', note: 'dry' }, 'edited spool S-1: note nothing → dry'],
+  [{ type: 'spool.edit', id: 'S-1', note: 'dry' }, 'edited spool S-1: note none → dry'],
   [{ type: 'spool.weigh', id: 'S-1', remainingMg: 398_000 }, 'weighed spool S-1: 412 g → 398 g'],
   [
     { type: 'spool.weigh', id: 'S-1', remainingMg: 397_500, note: 'dried' },
     'weighed spool S-1: 398 g → 397.5 g (dried)',
   ],
-  [{ type: 'spool.move', id: 'S-1', printer: 'P-1', slot: 1 }, 'put spool S-1 into P-1, slot 1'],
+  [{ type: 'spool.move', id: 'S-1', printer: 'P-1', slot: 1 }, 'loaded spool S-1 into P-1, slot 1'],
   [{ type: 'spool.move', id: 'S-1', printer: 'P-1', slot: 2 }, 'moved spool S-1 to slot 2'],
-  [{ type: 'spool.move', id: 'S-1', location: 'Shelf B' }, 'took spool S-1 out of P-1 to Shelf B'],
+  [{ type: 'spool.move', id: 'S-1', location: 'Shelf B' }, 'unloaded spool S-1 from P-1 to Shelf B'],
   [{ type: 'spool.move', id: 'S-1', location: 'Shelf C' }, 'moved spool S-1 to Shelf C'],
   [
     { type: 'printer.edit', id: 'P-1', nozzlesUm: [400, 600], tags: ['a'] },
-    'edited printer P-1: nozzles nothing → 0.4, 0.6 mm, tags nothing → a',
+    'edited printer P-1: nozzles none → 0.4, 0.6 mm, tags none → a',
   ],
-  [{ type: 'printer.maintain', id: 'P-1', on: true }, 'took P-1 into maintenance'],
-  [{ type: 'printer.maintain', id: 'P-1', on: false }, 'put P-1 back to work'],
+  [{ type: 'printer.maintain', id: 'P-1', on: true }, 'started maintenance on P-1'],
+  [{ type: 'printer.maintain', id: 'P-1', on: false }, 'ended maintenance on P-1'],
   [
     { type: 'job.create', id: 'J-1', file: 'a.gcode', weightMg: 10_000, material: 'PLA', copies: 2 },
     'added job J-1: a.gcode',
@@ -73,29 +73,26 @@ const EVERYTHING: readonly (readonly [CommandInput, string])[] = [
     { type: 'job.create', id: 'J-2', file: 'b.gcode', weightMg: 10_000, material: 'PLA' },
     'added job J-2: b.gcode',
   ],
-  [
-    { type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 },
-    'edited job J-1: time for a copy nothing → 2 h 05 min',
-  ],
+  [{ type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 }, 'edited job J-1: print time none → 2 h 05 min'],
   [{ type: 'job.move', id: 'J-2', before: 'J-1' }, 'moved job J-2'],
   [{ type: 'job.hold', id: 'J-2', held: true }, 'put job J-2 on hold'],
-  [{ type: 'job.hold', id: 'J-2', held: false }, 'let job J-2 go on'],
-  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 from S-1'],
+  [{ type: 'job.hold', id: 'J-2', held: false }, 'resumed job J-2'],
+  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 with S-1'],
   [
     { type: 'job.changeSpool', id: 'J-1', spool: 'S-0001', usedMg: 3_000 },
-    'changed spool S-1 for S-0001 on P-1, in the middle of a print',
+    'swapped spool S-1 for S-0001 on P-1 mid-print',
   ],
-  [{ type: 'job.fail', id: 'J-1', usedMg: 2_000 }, 'booked a failed copy of job J-1 on P-1: 5 g used'],
-  [{ type: 'printer.clear', id: 'P-1' }, 'cleared the plate of P-1'],
-  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 from S-1'],
+  [{ type: 'job.fail', id: 'J-1', usedMg: 2_000 }, 'recorded a failed print of job J-1 on P-1: 5 g used'],
+  [{ type: 'printer.clear', id: 'P-1' }, 'cleared the plate on P-1'],
+  [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 with S-1'],
   [{ type: 'job.finish', id: 'J-1' }, 'finished job J-1 on P-1: 10 g used'],
-  [{ type: 'activity.undo', id: '27' }, 'took back entry 27: job J-1: status Queued → Running'],
-  [{ type: 'activity.undo', id: '28' }, 'took back entry 28: job J-1: status Running → Queued'],
+  [{ type: 'activity.undo', id: '27' }, 'undid entry 27: job J-1: status Queued → Printing'],
+  [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status Printing → Queued'],
   [{ type: 'job.cancel', id: 'J-1' }, 'cancelled job J-1'],
-  [{ type: 'job.repeat', job: 'J-1' }, 'ordered a.gcode again, as job J-0001'],
-  [{ type: 'activity.undo', id: '6' }, 'took back entry 6: spool S-1: note dry → nothing'],
+  [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again as job J-0001'],
+  [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],
   [{ type: 'spool.retire', id: 'S-0003' }, 'retired spool S-0003'],
-  [{ type: 'spool.restore', id: 'S-0003' }, 'brought back spool S-0003'],
+  [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
 ];
 
 const ALL = filed(EVERYTHING.map(([command]) => command));
@@ -111,8 +108,8 @@ describe('what was done', () => {
   });
 
   it('is told of somebody where nobody was picked', () => {
-    expect(whoWords(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Somebody at Office');
-    expect(whoWords(ENGLISH, { operator: '', workstation: '' })).toBe('Somebody');
+    expect(whoWords(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
+    expect(whoWords(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
   });
 
   it('is told even where a newer program did it', () => {
@@ -130,9 +127,9 @@ describe('what was done', () => {
   });
 
   it.each([
-    ['member.admit', 'CNC', 'Ada let workstation CNC in', 'Ada hat Arbeitsplatz CNC aufgenommen'],
-    ['member.invite', '', 'Ada made an invitation', 'Ada hat Einladung erstellt'],
-    ['member.invite', 'Ben', 'Ada made an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
+    ['member.admit', 'CNC', 'Ada approved workstation CNC', 'Ada hat Arbeitsplatz CNC aufgenommen'],
+    ['member.invite', '', 'Ada created an invitation', 'Ada hat Einladung erstellt'],
+    ['member.invite', 'Ben', 'Ada created an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
     ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],
   ])('is told of who belongs to the shop: %s of "%s"', (action, note, english, ofGermans) => {
     const entry: Activity = {
@@ -146,23 +143,21 @@ describe('what was done', () => {
     const weighed = ALL.find(({ action }) => action === 'spool.weigh')!;
     expect(ownDeedWords(ENGLISH, weighed)).toBe('You weighed spool S-1: 412 g → 398 g');
     expect(ownDeedWords(german, weighed)).toBe('Spule S-1 gewogen: 412 g → 398 g');
-    expect(ownUndoWords(ENGLISH, weighed)).toBe('You took back “weighed spool S-1: 412 g → 398 g”');
+    expect(ownUndoWords(ENGLISH, weighed)).toBe('You undid “weighed spool S-1: 412 g → 398 g”');
     expect(ownUndoWords(german, weighed)).toBe('Rückgängig gemacht: „Spule S-1 gewogen: 412 g → 398 g“');
   });
 
   it('is told of what was taken back by what that was, where it is at hand', () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const original = (id: string) => ALL[Number(id) - 1];
-    expect(activityWords(ENGLISH, undone, original)).toBe(
-      'Ada took back “finished job J-1 on P-1: 10 g used”',
-    );
+    expect(activityWords(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
   });
 
   it('names by its entry what lies far back in a row of undos', () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
     expect(activityWords(ENGLISH, link('100000'), link)).toMatch(
-      /^Ada took back “took back “took back entry 99997: [^“”]+””$/,
+      /^Ada undid “undid “undid entry 99997: [^“”]+””$/,
     );
   });
 
@@ -179,9 +174,9 @@ describe('what was done', () => {
       { type: 'activity.undo', id: '10' },
     ]).slice(-5);
     const said = more.map((activity) => deedWords(ENGLISH, activity));
-    expect(said[0]).toBe('started job J-1 on P-2 from S-1');
+    expect(said[0]).toBe('started job J-1 on P-2 with S-1');
     expect(said[1]).toBe('edited job J-1: priority High → Urgent');
-    expect(said[4]).toBe('took back entry 10: printer P-1: state free → plate to clear');
+    expect(said[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
   });
 
   it('tells its printers apart, and is the same sentence', () => {
@@ -192,7 +187,7 @@ describe('what was done', () => {
         expect(joined).toBe(deedWords(words, activity));
       }
     const put = ALL.find(({ action }) => action === 'spool.move')!;
-    expect(deedParts(ENGLISH, put)).toEqual(['put spool S-1 into ', { printer: 'P-1' }, ', slot 1']);
+    expect(deedParts(ENGLISH, put)).toEqual(['loaded spool S-1 into ', { printer: 'P-1' }, ', slot 1']);
   });
 });
 

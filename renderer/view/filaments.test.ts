@@ -92,8 +92,8 @@ describe('the shelf', () => {
       aSpool({ remainingMg: 999_000, retired: true }),
     ]);
     expect(counted).toEqual({ spools: 2, remainingMg: 450_000, reservedMg: 100_000, little: 1 });
-    expect(stockWords(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 low or short');
-    expect(stockWords(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp oder mit zu wenig');
+    expect(stockWords(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 running low');
+    expect(stockWords(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp');
     expect(stockWords(ENGLISH, stock([aSpool({ remainingMg: 12_345_000, totalMg: 12_345_000 })]))).toBe(
       '1 spool, 12.35 kg left',
     );

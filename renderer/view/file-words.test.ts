@@ -6,11 +6,11 @@ const german = createWords({ language: 'de', locale: 'de' });
 
 it('why a file could not be looked at is a sentence', () => {
   const large = { code: 'tooLarge', bytes: 5 * 1024 * 1024 + 512 * 1024 } as const;
-  expect(notLookedWords(ENGLISH, large)).toMatch(/^The file has 5\.5 MB\. At most 4 MB/);
+  expect(notLookedWords(ENGLISH, large)).toMatch(/^The file is 5\.5 MB, and the limit is 4 MB/);
   expect(notLookedWords(german, large)).toMatch(/^Die Datei hat 5,5 MB\. Höchstens 4 MB/);
   expect(notLookedWords(ENGLISH, { code: 'unreadable' })).toMatch(/cannot be read/);
   expect(notLookedWords(ENGLISH, { code: 'unavailable' })).toBe(
-    'The file could not be looked at. The workstation cannot be reached.',
+    'The file could not be checked. The workstation cannot be reached.',
   );
   expect(notLookedWords(ENGLISH, { code: 'failed', message: 'It is no base64.' })).toMatch(
     /It is no base64\.$/,

@@ -12,9 +12,9 @@ const waitingFor = (count: number, ...names: string[]) =>
 
 describe('the words for a shop', () => {
   it('that is well say how many workstations may fail', () => {
-    expect(sentenceOf({ mayFail: 1 })).toBe('Any one workstation may fail and the shop goes on.');
-    expect(sentenceOf({ mayFail: 2 })).toBe('Any two workstations may fail and the shop goes on.');
-    expect(sentenceOf({ mayFail: 9 })).toBe('Any 9 workstations may fail and the shop goes on.');
+    expect(sentenceOf({ mayFail: 1 })).toBe('The shop keeps running if any one workstation goes offline.');
+    expect(sentenceOf({ mayFail: 2 })).toBe('The shop keeps running if any two workstations go offline.');
+    expect(sentenceOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 workstations go offline.');
   });
 
   it('with nothing to spare name who has to be on, and who is missing', () => {
@@ -25,20 +25,20 @@ describe('the words for a shop', () => {
       aMember({ id: '4', name: 'Guest', reachable: false, voter: false }),
     ];
     expect(sentenceOf({ mode: 'degraded', members })).toBe(
-      'Changes need Office and Workshop to be on until Laser-PC can be reached again.',
+      'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
     );
     expect(sentenceOf({ mode: 'degraded', members: members.slice(0, 2) })).toBe(
-      'Changes need Office and Workshop to be on, each of them.',
+      'To save changes, Office and Workshop must each stay on.',
     );
   });
 
   it('that takes no changes begin with it, and name those who are waited for', () => {
-    expect(waitingFor(1, 'Workshop')).toBe('Reading only: waiting for Workshop.');
-    expect(waitingFor(1, 'Workshop', 'Laser-PC')).toBe('Reading only: waiting for Workshop or Laser-PC.');
-    expect(waitingFor(2, 'A', 'B')).toBe('Reading only: waiting for A and B.');
-    expect(waitingFor(2, 'A', 'B', 'C')).toBe('Reading only: waiting for two of A, B and C.');
-    expect(waitingFor(1, 'A', 'B', 'C')).toBe('Reading only: waiting for A, B or C.');
-    expect(sentenceOf({ mode: 'readingOnly' })).toMatch(/^Reading only: .*finding each other/);
+    expect(waitingFor(1, 'Workshop')).toBe('Read-only: waiting for Workshop.');
+    expect(waitingFor(1, 'Workshop', 'Laser-PC')).toBe('Read-only: waiting for Workshop or Laser-PC.');
+    expect(waitingFor(2, 'A', 'B')).toBe('Read-only: waiting for A and B.');
+    expect(waitingFor(2, 'A', 'B', 'C')).toBe('Read-only: waiting for two of A, B and C.');
+    expect(waitingFor(1, 'A', 'B', 'C')).toBe('Read-only: waiting for A, B or C.');
+    expect(sentenceOf({ mode: 'readingOnly' })).toMatch(/^Read-only: .*reconnecting/);
   });
 
   it('whose workstations contradict each other say so, and who would decide it', () => {
@@ -49,20 +49,20 @@ describe('the words for a shop', () => {
     ];
     const split = { mode: 'readingOnly', contradicted: true } as const;
     expect(sentenceOf({ ...split, members })).toBe(
-      'Reading only: the workstations hold different records. Switch on Laser-PC to tell whose are right.',
+      'Read-only: the workstations have conflicting data. Turn on Laser-PC to resolve the conflict.',
     );
     expect(sentenceOf({ ...split, members: members.slice(0, 2) })).toBe(
-      'Reading only: the workstations hold different records. Nobody can tell whose are right.',
+      'Read-only: the workstations have conflicting data. PrintRaft cannot determine which is correct.',
     );
   });
 
   it('whose workstation does not answer this page say so, whatever was heard last', () => {
     for (const mode of Mode.options) {
       expect(healthWords(ENGLISH, aHealth({ mode }), 'lost').sentence).toMatch(
-        /^Reading only: .*does not answer/,
+        /^Read-only: .*is not responding/,
       );
       expect(healthWords(ENGLISH, aHealth({ mode }), 'outdated').sentence).toMatch(
-        /^Reading only: .*different versions/,
+        /^Read-only: .*different versions/,
       );
     }
   });
@@ -119,8 +119,10 @@ describe('of whatever is heard, the words', () => {
     };
     expect(under(ENGLISH, waiting)).toBe('Waiting for CNC-PC.');
     expect(under(createWords({ language: 'de', locale: 'de' }), waiting)).toBe('Wartet auf CNC-PC.');
-    expect(under(ENGLISH, { mode: 'starting' })).toBe('This workstation is looking for the others.');
-    expect(under(ENGLISH, { mayFail: 1 })).toBe('Any one workstation may fail and the shop goes on.');
+    expect(under(ENGLISH, { mode: 'starting' })).toBe('Looking for the other workstations.');
+    expect(under(ENGLISH, { mayFail: 1 })).toBe(
+      'The shop keeps running if any one workstation goes offline.',
+    );
   });
 
   it('say “Reading only” on every screen exactly when nothing can be changed here', () => {
@@ -131,7 +133,7 @@ describe('of whatever is heard, the words', () => {
           state === 'lost' ||
           state === 'outdated' ||
           (state === 'connected' && health.mode === 'readingOnly');
-        expect(sentence.startsWith('Reading only')).toBe(isReadingOnly);
+        expect(sentence.startsWith('Read-only')).toBe(isReadingOnly);
         if (isReadingOnly) expect(urgent).toBe(true);
       }),
     );

@@ -13,11 +13,13 @@ const planned = (fields: Partial<Planned> = {}, counts: Partial<Planned['counts'
 describe('one sentence says', () => {
   it('what would be done', () => {
     const words = planWords(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
-    expect(words).toBe('2 printers will be added, 1 printer will change, 1 printer stays as it is.');
+    expect(words).toBe('2 printers will be added, 1 printer will be updated, 1 printer is unchanged.');
   });
   it('that there is nothing to do', () => {
-    expect(planWords(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(/here already: 3 printers/);
-    expect(planWords(ENGLISH, planned({ commands: [] }))).toBe('There is nothing in it to bring in.');
+    expect(planWords(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(
+      /Already up to date: 3 printers/,
+    );
+    expect(planWords(ENGLISH, planned({ commands: [] }))).toBe('The file contains nothing to import.');
   });
   it('what is wrong with the file as a whole', () => {
     const errors = [{ message: 'The file is empty.' }];
@@ -27,17 +29,17 @@ describe('one sentence says', () => {
     const held = { code: 'held', params: { job: 'J1' } } as const;
     const refusal = { code: 'inBatch', params: { at: 2, refusal: held } } as const;
     expect(notBroughtIn(ENGLISH, { kind: 'refused', refusal })).toMatch(
-      /changed meanwhile\. Nothing was done, for number 3/,
+      /changed since the preview\. Nothing was changed because item 3/,
     );
-    expect(notBroughtIn(ENGLISH, { kind: 'unavailable' })).toMatch(/^Nothing was brought in: .* Try again/);
+    expect(notBroughtIn(ENGLISH, { kind: 'unavailable' })).toMatch(/^Nothing was imported: .* Try again/);
   });
   it('that nothing is done, as something is wrong', () => {
-    expect(planWords(ENGLISH, planned({}, { errors: 1 }))).toMatch(/^One thing is wrong/);
-    expect(planWords(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 things are wrong/);
+    expect(planWords(ENGLISH, planned({}, { errors: 1 }))).toMatch(/^1 error found/);
+    expect(planWords(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 errors found/);
   });
   it('what was done', () => {
     const words = doneWords(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
-    expect(words).toBe('Brought in: 1 record added, 2 records changed.');
+    expect(words).toBe('Imported: 1 record added, 2 records updated.');
   });
 });
 
@@ -85,7 +87,7 @@ describe('in German', () => {
   });
   it('what is wrong is said by its code, and without one in the words that came', () => {
     const why = { code: 'noNumber', params: { cell: 'viele' } } as const;
-    expect(noteWords(german, { line: 2, message: '“viele” is no number', why })).toBe(
+    expect(noteWords(german, { line: 2, message: '“viele” is not a number', why })).toBe(
       '„viele“ ist keine Zahl',
     );
     expect(noteWords(german, { line: 2, message: 'must be text' })).toBe('must be text');

@@ -20,11 +20,9 @@ it.each([
 });
 
 it('a shop that is seen says from where, and of how many workstations', () => {
-  expect(fromWords(ENGLISH, named('Office'))).toBe('One workstation is seen, at 10.0.0.1');
-  expect(fromWords(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations are seen, one at 10.0.0.1');
-  expect(fromWords(GERMAN, named('Office', 'Pi'))).toBe(
-    '2 Arbeitsplätze sind zu sehen, einer unter 10.0.0.1',
-  );
+  expect(fromWords(ENGLISH, named('Office'))).toBe('1 workstation found at 10.0.0.1');
+  expect(fromWords(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations found, one at 10.0.0.1');
+  expect(fromWords(GERMAN, named('Office', 'Pi'))).toBe('2 Arbeitsplätze gefunden, einer unter 10.0.0.1');
 });
 
 describe('an address', () => {
@@ -39,7 +37,7 @@ describe('an address', () => {
   it.each(['', 'http://x', 'a b', 'x:0', 'x:70000', 'fe80::1', 'me@x', 'x:y', 'x'.repeat(300)])(
     '%j is refused in a sentence',
     (address) => {
-      const sentence = 'Address of a workstation must be like 192.168.1.7 or cnc-pc:7100.';
+      const sentence = 'Enter an address like 192.168.1.7 or cnc-pc:7100.';
       expect(checkAddress(ENGLISH, address)).toEqual({ ok: false, sentence });
     },
   );
@@ -52,9 +50,9 @@ describe('a name', () => {
   });
 
   it.each([
-    [' ', 'Name of a new shop must not be empty.'],
-    ['x'.repeat(81), 'Name of a new shop must be at most 80 characters.'],
-    ['a\u202eb', 'Name of a new shop must not contain control characters.'],
+    [' ', 'Shop name must not be empty.'],
+    ['x'.repeat(81), 'Shop name must be at most 80 characters.'],
+    ['a\u202eb', 'Shop name must not contain control characters.'],
   ])('%j is refused in a sentence', (text, sentence) => {
     expect(checkName(ENGLISH, 'found', text)).toEqual({ ok: false, sentence });
   });

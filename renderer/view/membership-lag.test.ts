@@ -27,10 +27,10 @@ describe('how far a workstation was behind lately', () => {
   });
 
   it.each([
-    [[0, 0], 'In the last minute up to date all the time'],
-    [[0, 1], 'In the last minute at most 1 change behind'],
-    [[12_345, 0], 'In the last minute at most 12,345 changes behind'],
-    [[0, null], 'In the last minute up to date all the time, and not heard of at times'],
-    [[null], 'In the last minute not heard of'],
+    [[0, 0], 'Up to date for the last minute'],
+    [[0, 1], 'At most 1 change behind in the last minute'],
+    [[12_345, 0], 'At most 12,345 changes behind in the last minute'],
+    [[0, null], 'Up to date for the last minute, with gaps in contact'],
+    [[null], 'No contact in the last minute'],
   ])('%j is in words: %s', (lags, words) => expect(lagHistoryWords(ENGLISH, lags)).toBe(words));
 });

@@ -18,22 +18,20 @@ it.each([
 
 it('an invitation says how many it lets in, and for how long', () => {
   const open = { leftMs: 5 * HOUR };
-  expect(invitationWords(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 more workstation, for 5 hours');
-  expect(invitationWords(ENGLISH, { ...open, usesLeft: null })).toBe(
-    'Any number of workstations, for 5 hours',
-  );
+  expect(invitationWords(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
+  expect(invitationWords(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
   expect(invitationWords(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');
 });
 
 describe('a workstation says', () => {
   it.each([
-    ['that it is on its way out', { leaving: true }, 'Is leaving the shop'],
-    ['that it cannot be reached', { reachable: false, lag: 5 }, 'Cannot be reached'],
-    ['that it was not heard yet', { lag: null }, 'Reachable, not heard yet'],
-    ['that it has everything', { lag: 0 }, 'Reachable, up to date'],
-    ['that one change is to come', { lag: 1 }, 'Reachable, 1 change behind'],
-    ['how many are to come', { lag: 1_234 }, 'Reachable, 1234 changes behind'],
-    ['that its disk hangs, however far it is', { lag: 0, diskHangs: true }, 'Its disk does not answer'],
+    ['that it is on its way out', { leaving: true }, 'Leaving the shop'],
+    ['that it cannot be reached', { reachable: false, lag: 5 }, 'Offline'],
+    ['that it was not heard yet', { lag: null }, 'Online, waiting for status'],
+    ['that it has everything', { lag: 0 }, 'Online, up to date'],
+    ['that one change is to come', { lag: 1 }, 'Online, 1 change behind'],
+    ['how many are to come', { lag: 1_234 }, 'Online, 1234 changes behind'],
+    ['that its disk hangs, however far it is', { lag: 0, diskHangs: true }, 'Disk not responding'],
     ['of itself that it has everything', { self: true, lag: null }, 'Up to date'],
     ['of itself how many are to come', { self: true, lag: 12 }, '12 changes behind'],
   ])('%s', (_, fields, words) => {
@@ -41,9 +39,9 @@ describe('a workstation says', () => {
   });
 
   it('nothing of how far it is where nobody can know how far the shop is', () => {
-    expect(stateWords(ENGLISH, aMember({ lag: 3 }), true)).toBe('Reachable');
-    expect(stateWords(ENGLISH, aMember({ self: true }), true)).toBe('Runs, and waits for the others');
-    expect(stateWords(ENGLISH, aMember({ reachable: false }), true)).toBe('Cannot be reached');
+    expect(stateWords(ENGLISH, aMember({ lag: 3 }), true)).toBe('Online');
+    expect(stateWords(ENGLISH, aMember({ self: true }), true)).toBe('Online, waiting for the others');
+    expect(stateWords(ENGLISH, aMember({ reachable: false }), true)).toBe('Offline');
   });
 });
 
@@ -57,7 +55,7 @@ describe('what changes in a shop is told', () => {
 
   it('when somebody asks to join, once', () => {
     const asking = { members: [office], requests: [{ id: 'r', name: 'Pi' }] };
-    expect(changesWords(ENGLISH, of(office), asking)).toEqual(['Pi asks to join the shop.']);
+    expect(changesWords(ENGLISH, of(office), asking)).toEqual(['Pi wants to join the shop.']);
     expect(changesWords(ENGLISH, asking, asking)).toEqual([]);
   });
 
@@ -65,8 +63,8 @@ describe('what changes in a shop is told', () => {
     expect(changesWords(ENGLISH, of(office), of(office, laser))).toEqual(['Laser has joined the shop.']);
     expect(changesWords(ENGLISH, of(office, laser), of(office))).toEqual(['Laser is no longer in the shop.']);
     const lost = { ...laser, reachable: false };
-    expect(changesWords(ENGLISH, of(laser), of(lost))).toEqual(['Laser cannot be reached any more.']);
-    expect(changesWords(GERMAN, of(lost), of(laser))).toEqual(['Laser ist erreichbar.']);
+    expect(changesWords(ENGLISH, of(laser), of(lost))).toEqual(['Laser is offline.']);
+    expect(changesWords(GERMAN, of(lost), of(laser))).toEqual(['Laser ist online.']);
     expect(changesWords(ENGLISH, of(laser), of({ ...laser, leaving: true }))).toEqual([
       'Laser is leaving the shop.',
     ]);

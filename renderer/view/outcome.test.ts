@@ -9,7 +9,7 @@ it('a refusal is told by its rule', () => {
 
 it('what was not saved, and what may have been, are told apart', () => {
   expect(outcomeWords(ENGLISH, { kind: 'unavailable' })).toMatch(/^Not saved: .*Nothing was changed/);
-  expect(outcomeWords(ENGLISH, { kind: 'unknown' })).toMatch(/^It is not known whether this was saved/);
+  expect(outcomeWords(ENGLISH, { kind: 'unknown' })).toMatch(/^This change could not be confirmed/);
   expect(outcomeWords(ENGLISH, { kind: 'failed', message: 'command.id: is wrong' })).toBe(
     'Not saved: command.id: is wrong',
   );

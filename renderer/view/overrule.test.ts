@@ -22,7 +22,7 @@ it('nozzle, material, plate and the like can be overruled', () => {
     CHOSEN,
   );
   expect(found).toEqual({
-    overruled: ['plate not cleared', '0.6 mm nozzle wanted, has 0.4 mm', 'needs PETG, has PLA'],
+    overruled: ['plate not cleared', 'needs a 0.6 mm nozzle, has 0.4 mm', 'needs PETG, has PLA'],
     plate: true,
     final: [],
   });

@@ -75,13 +75,13 @@ it('what ended last is what was started last, although the clock was set back an
 });
 
 it('a wall in words counts what waits for hands', () => {
-  expect(wallWords(ENGLISH, [aPrinter()])).toBe('0 printing, 1 free');
+  expect(wallWords(ENGLISH, [aPrinter()])).toBe('0 printing, 1 idle');
   const printers = [
     aPrinter({ print: 'P-0001' }),
     aPrinter({ state: 'plate' }),
     aPrinter({ state: 'maintenance' }),
   ];
-  expect(wallWords(ENGLISH, printers)).toBe('1 printing, 0 free, 1 to be cleared, 1 in maintenance');
+  expect(wallWords(ENGLISH, printers)).toBe('1 printing, 0 idle, 1 to clear, 1 in maintenance');
   expect(wallWords(GERMAN, printers)).toBe('1 im Druck, 0 frei, 1 zu räumen, 1 in Wartung');
 });
 

@@ -9,12 +9,12 @@ const shop = (print: string | null) => ({ printers: table(aPrinter({ print })), 
 
 it('prints that begin and end are told, once', () => {
   const [free, first, second] = [shop(null), shop('P-1'), shop('P-2')];
-  expect(printsTold(ENGLISH, free, first)).toEqual(['MK4S-1 prints bracket.gcode.']);
+  expect(printsTold(ENGLISH, free, first)).toEqual(['MK4S-1 is printing bracket.gcode.']);
   expect(printsTold(ENGLISH, first, first)).toEqual([]);
   expect(printsTold(ENGLISH, first, shop('P-1'))).toEqual([]);
-  expect(printsTold(ENGLISH, first, free)).toEqual(['MK4S-1 no longer prints bracket.gcode.']);
+  expect(printsTold(ENGLISH, first, free)).toEqual(['MK4S-1 is no longer printing bracket.gcode.']);
   expect(printsTold(ENGLISH, first, second)).toEqual([
-    'MK4S-1 no longer prints bracket.gcode.',
-    'MK4S-1 prints lid.gcode.',
+    'MK4S-1 is no longer printing bracket.gcode.',
+    'MK4S-1 is printing lid.gcode.',
   ]);
 });

@@ -55,7 +55,7 @@ describe('how far a print is', () => {
   });
 
   it.each([
-    [ENGLISH, 'over its estimate by 12 min', /^25 % \(estimated\) · done \d\d:\d\d/],
+    [ENGLISH, '12 min over estimate', /^25% \(estimated\) · ETA \d\d:\d\d/],
     [
       createWords({ language: 'de', locale: 'de' }),
       '12 min über der Schätzung',

@@ -57,7 +57,7 @@ describe('what a printer prints next', () => {
     const strange = aJob({ nozzleUm: 600 });
     const narrow = aPrinter({ ...loaded, nozzlesUm: [400] });
     expect(queue.nextOn(ENGLISH, shopOf([strange], [narrow]), 'MK4S-1')?.blocked).toContain(
-      '0.6 mm nozzle wanted',
+      'needs a 0.6 mm nozzle',
     );
   });
 
@@ -101,9 +101,9 @@ describe('a start', () => {
 
   it('is nowhere without a printer', () => {
     const start = queue.bestStart(ENGLISH, shopOf([aJob(any)], []), 'J-0001')!;
-    expect(start).toMatchObject({ printer: null, blocked: 'there is no printer' });
+    expect(start).toMatchObject({ printer: null, blocked: 'no printer available' });
     expect(queue.startCommand(start)).toEqual({ type: 'job.start', id: 'J-0001' });
-    expect(queue.whyWaits(ENGLISH, start)).toBe('there is no printer');
+    expect(queue.whyWaits(ENGLISH, start)).toBe('no printer available');
   });
 });
 

@@ -106,30 +106,36 @@ describe('what is said', () => {
   const german = createWords({ language: 'de', locale: 'de' });
 
   it('is where the job is, and where it would be', () => {
-    expect(pickedUpWords(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, place 3 of 4.');
-    expect(overWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Place 2 of 4, in front of J-3\. /);
-    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Place 4 of 4, behind all of its priority.');
-    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Place 3 of 4, where it was.');
-    expect(givenUpWords(german, QUEUE, 'J-3')).toBe('Aufgegeben: Auftrag J-3 bleibt an Stelle 3 von 4.');
+    expect(pickedUpWords(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, position 3 of 4.');
+    expect(overWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\. /);
+    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
+    expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Position 3 of 4, unchanged.');
+    expect(givenUpWords(german, QUEUE, 'J-3')).toBe(
+      'Verschieben abgebrochen: Auftrag J-3 bleibt an Stelle 3 von 4.',
+    );
   });
 
   it('is the truth about priorities and due dates', () => {
     expect(putDownWords(ENGLISH, QUEUE, 'J-4', 'J-2')).toBe(
-      'Job J-4 put down at place 2 of 4. Its priority becomes: High.',
+      'Job J-4 dropped at position 2 of 4. Priority changes to High.',
     );
     expect(putDownWords(ENGLISH, QUEUE, 'J-4', 'J-1')).toMatch(
-      /place 1 of 4\. Its priority becomes: High\. It is sorted as if due Nov 30, 2026, /,
+      /position 1 of 4\. Priority changes to High\. It is sorted as if due Nov 30, 2026, /,
     );
     const dueLater = QUEUE.map((job) => (job.id === 'J-4' ? { ...job, dueAt: DUE + 1, rank: 3 } : job));
     expect(putDownWords(ENGLISH, dueLater, 'J-4', 'J-1')).toMatch(
-      /due Nov 30, .*; its own due date stays\.$/,
+      /due Nov 30, .*; its due date does not change\.$/,
     );
-    expect(putDownWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/as if it had no due date; its own stays\.$/);
+    expect(putDownWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(
+      /as if it had no due date; its due date does not change\.$/,
+    );
     const moved = QUEUE.map((job) => (job.id === 'J-1' ? { ...job, dueAt: null } : job));
-    expect(putDownWords(ENGLISH, moved, 'J-1', 'J-2')).toMatch(/as one without a due date again\.$/);
+    expect(putDownWords(ENGLISH, moved, 'J-1', 'J-2')).toMatch(
+      /with the jobs that have no due date again\.$/,
+    );
     const back = QUEUE.map((job) => (job.id === 'J-2' ? { ...job, dueAt: DUE } : job));
     expect(putDownWords(ENGLISH, back, 'J-2', 'J-1')).toMatch(/by its own due date again\.$/);
-    expect(putDownWords(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2 stays at place 2 of 4.');
+    expect(putDownWords(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2 stays at position 2 of 4.');
     expect(overWords(german, QUEUE, 'J-2', 'J-4')).toBe(
       'Stelle 2 von 4, wo er war. Hinter Aufträgen niedrigerer Priorität ist kein Platz für ihn.',
     );

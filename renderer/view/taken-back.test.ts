@@ -10,16 +10,16 @@ describe('what was not taken back', () => {
   it('is nothing where all was', () => expect(leftWords(ENGLISH, all, 3)).toBeNull());
 
   it('is told apart from that of which it is not known', () => {
-    expect(leftWords(ENGLISH, lost('2', '1'), 3)).toBe(
-      '2 of 3 changes may have been undone, or not: that is not known.',
-    );
+    expect(leftWords(ENGLISH, lost('2', '1'), 3)).toBe('Undo could not be confirmed for 2 of 3 changes.');
     const text = leftWords(ENGLISH, { ...lost('1'), refused: [changed] }, 3);
-    expect(text).toMatch(/^1 of 3 changes were not undone\. .*S-2.* 1 of 3 changes may have been undone/);
+    expect(text).toMatch(
+      /^1 of 3 changes were not undone\. .*S-2.* Undo could not be confirmed for 1 of 3 changes/,
+    );
   });
 
   it('counts what was not asked for any more', () =>
     expect(leftWords(ENGLISH, lost('2'), 60)).toMatch(
-      /^58 of 60 changes were not undone\. 1 of 60 changes may/,
+      /^58 of 60 changes were not undone\. Undo could not be confirmed for 1 of 60 changes may/,
     ));
 
   it('is said in German', () => {
@@ -31,7 +31,7 @@ describe('what was not taken back', () => {
 });
 
 it('a new record is not deleted when it is taken back, and what becomes of it is said before', () => {
-  expect(removalWords(ENGLISH, 'spool.create')).toBe('Undo retires it; it can be brought back.');
+  expect(removalWords(ENGLISH, 'spool.create')).toBe('Undo retires it; you can restore it later.');
   expect(removalWords(ENGLISH, 'job.repeat')).toBe('Undo cancels it.');
   expect(removalWords(ENGLISH, 'spool.weigh')).toBeNull();
 });

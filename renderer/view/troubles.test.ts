@@ -24,8 +24,8 @@ describe('the troubles of a shop', () => {
       {
         key: 'shop',
         tone: 'bad',
-        sentence: 'Reading only: waiting for Workshop or Laser-PC.',
-        help: 'Switch on Workshop or Laser-PC, or check the network there.',
+        sentence: 'Read-only: waiting for Workshop or Laser-PC.',
+        help: 'Turn on Workshop or Laser-PC or check the network.',
         way: 'shop',
       },
     ]);
@@ -33,7 +33,7 @@ describe('the troubles of a shop', () => {
 
   it('say that it takes a moment, where nobody has to do anything', () => {
     expect(troublesOf(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
-      [{ sentence: /finding each other/, help: 'It goes on by itself in a moment.' }].map((each) => ({
+      [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((each) => ({
         ...each,
         sentence: expect.stringMatching(each.sentence) as unknown,
       })),
@@ -67,17 +67,19 @@ describe('the troubles of a shop', () => {
   it('say once, with what to do, that the others have lost changes', () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
     const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
-    expect(told).toEqual([expect.stringMatching(/the others have lost\. Export everything here/)]);
+    expect(told).toEqual([
+      expect.stringMatching(/the others have lost\. Export everything from this workstation/),
+    ]);
   });
 
   it.each([
     [
       { code: 'diskHangs' as const },
-      [/^Reading only: the disk of this computer.* It goes on when the disk does/],
+      [/^Read-only: this computer’s disk.* PrintRaft will resume when the disk responds/],
     ],
     [
       { code: 'disksHang' as const, names: ['Laser-PC'] },
-      [/too few workstations can save changes\. $/, /does not answer on Laser-PC\. If it stays so/],
+      [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
     ],
   ])('say once whose disk hangs: %j', (finding, expected) => {
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [finding] });
@@ -89,7 +91,7 @@ describe('the troubles of a shop', () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
     const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
     expect(told).toEqual([
-      expect.stringMatching(/is catching up with the others\..* at another workstation/),
+      expect.stringMatching(/is catching up with the others\..* Use another workstation/),
     ]);
   });
 
@@ -97,10 +99,12 @@ describe('the troubles of a shop', () => {
     const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
     expect(troublesOf(ENGLISH, health, 'connected')).toMatchObject([
-      { sentence: 'Reading only: too few workstations hold the same records.', help: '' },
+      { sentence: 'Read-only: too few workstations have matching data.', help: '' },
       {
         tone: 'bad',
-        sentence: expect.stringMatching(/missing here\. They are still on Laser-PC/) as unknown,
+        sentence: expect.stringMatching(
+          /missing from this workstation\. They are still on Laser-PC/,
+        ) as unknown,
       },
     ]);
   });

@@ -87,7 +87,7 @@ it('is told in other words in each language', () => {
 
 it('is told to programs in English, with what it takes to say it otherwise', () => {
   expect(said('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
-    message: 'columns are missing: ID, or Filament, or Material and Colour',
+    message: 'missing columns: ID, or Filament, or Material and Colour',
     why: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },
   });
   expect(said('empty')).toEqual({ message: 'The file is empty.', why: { code: 'empty', params: {} } });

@@ -5,31 +5,34 @@ import { type Reason, reasonWords } from './membership-reasons.ts';
 const S = 1_000;
 const cases: readonly (readonly [string, Reason])[] = [
   [
-    'Laser-PC decides instead of Office-2: silent for 3 min',
+    'Laser-PC confirms changes instead of Office-2: offline for 3 min',
     { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', why: { kind: 'silent', forMs: 200 * S } },
   ],
   [
-    'Laser-PC decides instead of Office-2: switched off or asleep',
+    'Laser-PC confirms changes instead of Office-2: shut down or asleep',
     { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', why: { kind: 'quitting' } },
   ],
   [
-    'Without A: reading only until two of A, B, C are on',
+    'Without A: read-only until two of A, B, C are on',
     { kind: 'readingOnly', who: 'A', needed: 2, of: ['A', 'B', 'C'] },
   ],
+  ['Without A: read-only until A and B are on', { kind: 'readingOnly', who: 'A', needed: 2, of: ['A', 'B'] }],
   [
-    'Without A: reading only until A and B are on',
-    { kind: 'readingOnly', who: 'A', needed: 2, of: ['A', 'B'] },
-  ],
-  [
-    'CNC-PC is removed as soon as two of A, B, C are on',
+    'CNC-PC will be removed as soon as two of A, B, C are on',
     { kind: 'removalWaits', who: ['CNC-PC'], needed: 2, of: ['A', 'B', 'C'] },
   ],
-  ['CNC-PC is removed as soon as A is on', { kind: 'removalWaits', who: ['CNC-PC'], needed: 1, of: ['A'] }],
   [
-    'A still decides, though it is about to be switched off: nobody else is ready to',
+    'CNC-PC will be removed as soon as A is on',
+    { kind: 'removalWaits', who: ['CNC-PC'], needed: 1, of: ['A'] },
+  ],
+  [
+    'A keeps its role, though it is shutting down: no replacement is ready',
     { kind: 'noSubstitute', who: 'A', why: { kind: 'quitting' } },
   ],
-  ['A, B and C decide: C is up to date and stable', { kind: 'promoted', who: ['C'], all: ['A', 'B', 'C'] }],
+  [
+    'A, B and C confirm changes: C is up to date and stable',
+    { kind: 'promoted', who: ['C'], all: ['A', 'B', 'C'] },
+  ],
 ];
 
 describe('Reasons, in words for those who run the shop', () => {
@@ -47,6 +50,8 @@ describe('Reasons, in words for those who run the shop', () => {
   ])('%d s are %s', (seconds, words) => {
     const why = { kind: 'silent', forMs: seconds * S } as const;
     const sentence = reasonWords(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
-    expect(sentence).toBe(`A still decides, though it has been silent for ${words}: nobody else is ready to`);
+    expect(sentence).toBe(
+      `A keeps its role, though it has been offline for ${words}: no replacement is ready`,
+    );
   });
 });

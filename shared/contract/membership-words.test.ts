@@ -103,7 +103,7 @@ describe('what a workstation says of who belongs to the shop', () => {
       'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
     );
     expect(membershipWords(GERMAN, memberSaid('reason', { reason: REASONS.promoted }))).toBe(
-      'Office, CNC-PC und Laser stimmen ab: CNC-PC und Laser sind auf dem neuesten Stand und beständig',
+      'Office, CNC-PC und Laser bestätigen Änderungen: CNC-PC und Laser sind auf dem neuesten Stand und stabil',
     );
     expect(membershipWords(GERMAN, memberSaid('gettingIn', { shop: null, why: EXAMPLES.cut }))).toBe(
       'Warten auf den Beitritt zu der Werkstatt. Das Ende oder ein Teil der Einladung fehlt: ganz kopieren.',

@@ -35,11 +35,11 @@ describe('what is in the way, or was found', () => {
     const what = trouble('logDamaged', { path: '1.db', what: trouble('endsInLine'), offset: 7 });
     const why = trouble('foundLies', { what, directory: '/damaged' });
     expect(troubleSaid(why)).toEqual({
-      message: 'The log file 1.db ends in the middle of a line (byte 7). What was found lies in /damaged.',
+      message: 'The log file 1.db ends in the middle of a line (byte 7). The damaged files are in /damaged.',
       why,
     });
     expect(troubleWords(GERMAN, why)).toBe(
-      'Die Log-Datei 1.db endet mitten in einer Zeile (Byte 7). Was gefunden wurde, liegt in /damaged.',
+      'Die Log-Datei 1.db endet mitten in einer Zeile (Byte 7). Die beschädigten Dateien liegen in /damaged.',
     );
   });
 
@@ -96,7 +96,7 @@ describe('whatever was thrown', () => {
     for (const cause of [new Error('EIO: i/o error'), new Troubled('EIO: i/o error'), 'EIO: i/o error']) {
       expect(causeSaid(cause)).toEqual({ message: 'EIO: i/o error' });
       expect(causeWords(ENGLISH, cause)).toBe('EIO: i/o error');
-      expect(causeWords(GERMAN, cause)).toMatch(/^Etwas Unvorhergesehenes.*„EIO: i\/o error“$/);
+      expect(causeWords(GERMAN, cause)).toMatch(/^Unerwarteter Fehler.*„EIO: i\/o error“$/);
     }
   });
 });

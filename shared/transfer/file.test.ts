@@ -86,7 +86,7 @@ describe('is refused with its place and the reason', () => {
       'filament',
       Uint8Array.of(...utf8('Material,Colour\nPLA,ü'), 0xfc),
       at(2, 6, '6'),
-      /another way than before/,
+      /encoding changes here/,
     ],
     [
       'UTF-16 that is cut off',
@@ -104,37 +104,55 @@ describe('is refused with its place and the reason', () => {
       at(2, 11, 'Note'),
       /control characters/,
     ],
-    ['a quote that is never closed', 'filament', cell('Note', '"a'), at(2, 11, '11'), /never closed/],
+    [
+      'a quote that is never closed',
+      'filament',
+      cell('Note', '"a'),
+      at(2, 11, '11'),
+      /Missing closing quote/,
+    ],
     [
       'a quote in the middle of a cell',
       'filament',
       cell('Note', 'a"b"'),
       at(2, 12, '12'),
-      /quote in the middle/,
+      /quote in an unquoted cell/,
     ],
     [
       'a cell of a megabyte',
       'filament',
       cell('Note', 'x'.repeat(1_000_000)),
       at(2, 11, '11'),
-      /longer than the 65536/,
+      /exceeds the limit of 65536/,
     ],
-    ['a long cell', 'filament', cell('Note', 'x'.repeat(20_000)), at(2, 11, 'Note'), /at most 16384/],
+    ['a long cell', 'filament', cell('Note', 'x'.repeat(20_000)), at(2, 11, 'Note'), /limit is 16384/],
     [
       'a header of a megabyte',
       'filament',
       utf8(`${'x'.repeat(1_000_000)}\n`),
       at(1, 1, '1'),
-      /longer than the 65536/,
+      /exceeds the limit of 65536/,
     ],
-    ['a header twice', 'filament', utf8('Material,Colour,Note,note\n'), at(1, 22, 'note'), /twice/],
-    ['a column under two names', 'filament', utf8('Material,Colour,Color\n'), at(1, 17, 'Color'), /twice/],
+    [
+      'a header twice',
+      'filament',
+      utf8('Material,Colour,Note,note\n'),
+      at(1, 22, 'note'),
+      /duplicate column/,
+    ],
+    [
+      'a column under two names',
+      'filament',
+      utf8('Material,Colour,Color\n'),
+      at(1, 17, 'Color'),
+      /duplicate column/,
+    ],
     [
       'a cell too many',
       'filament',
       utf8('Material,Colour\nPLA,x,y\n'),
       at(2, 7, null),
-      /3 cells, and the header 2/,
+      /3 cells, but the header has 2/,
     ],
     [
       'a colour that is none',
@@ -155,9 +173,9 @@ describe('is refused with its place and the reason', () => {
       'filament',
       cell('Price', '"1,234"'),
       at(2, 11, 'Price'),
-      /two ways/,
+      /ambiguous/,
     ],
-    ['a number with an exponent', 'filament', cell('Price', '1e9'), at(2, 11, 'Price'), /is no number/],
+    ['a number with an exponent', 'filament', cell('Price', '1e9'), at(2, 11, 'Price'), /is not a number/],
     ['a number beyond all', 'filament', cell('Price', '9'.repeat(400)), at(2, 11, 'Price'), /too large/],
     [
       'the year 9999',
@@ -201,7 +219,7 @@ describe('a file that is too much for once', () => {
   it('says into which parts to split it, by changes', () => {
     const rows = Array.from({ length: MAX_BATCH + 1 }, (_, n) => `P${n},a,b,yes`).join('\n');
     expect(only(plan('printers', utf8(`ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`)).errors)).toMatch(
-      /\(1000 changes\)\. Split it into parts of 1000 rows, each with the first line/,
+      /\(1000 changes\)\. Split it into parts of 1000 rows, each with the header row/,
     );
     // Each of these is made, and put into maintenance.
     const twice = rows.split('\n').slice(0, 600).join('\n');
@@ -213,7 +231,7 @@ describe('a file that is too much for once', () => {
   it('says so by bytes', () => {
     const rows = Array.from({ length: 900 }, (_, n) => `PLA,C${n},${'ü'.repeat(500)}`).join('\n');
     const said = only(plan('filament', utf8(`Material,Colour,Note\n${rows}\n`)).errors);
-    expect(said).toMatch(/more than can be brought in at once \(600 KB of changes\)\. Split it/);
+    expect(said).toMatch(/exceeds the limit for one import \(600 KB of changes\)\. Split it/);
     const [, parts = ''] = /parts of (\d+) rows/.exec(JSON.stringify(said)) ?? [];
     const fitting = rows.split('\n').slice(0, Number(parts)).join('\n');
     const { errors, commands } = plan('filament', utf8(`Material,Colour,Note\n${fitting}\n`));
@@ -233,7 +251,7 @@ describe('a file that is too much for once', () => {
   it('says so by rows, most of which may say nothing new', () => {
     const rows = 'PLA,Red,1\n'.repeat(MAX_ROWS + 1);
     expect(only(plan('spools', utf8(`Material,Colour,Total\n${rows}`)).errors)).toMatch(
-      /Leave out rows that say nothing/,
+      /Remove unchanged rows/,
     );
   });
 
@@ -248,10 +266,10 @@ describe('a file that is too much for once', () => {
       /parts of 1000 records/,
     );
     const long = utf8(`{"spools":"${'x'.repeat(MAX_JSON_BYTES)}"}`);
-    expect(only(plan('spoolman', long).errors)).toMatch(/more than 6 MB/);
+    expect(only(plan('spoolman', long).errors)).toMatch(/larger than 6 MB/);
     expect(drain(kindSteps(long))).toMatchObject({
       kind: null,
-      message: expect.stringMatching(/more than 6 MB/) as string,
+      message: expect.stringMatching(/larger than 6 MB/) as string,
     });
   });
 
@@ -279,7 +297,7 @@ describe('a file that is made to hurt', () => {
     const rows = said('printers', `ID\n${'a\n'.repeat(400_000)}`);
     expect(rows.errors.length).toBeLessThan(MAX_WRONG + 10);
     expect(rows.errors.map(({ message }) => message)).toContainEqual(
-      expect.stringMatching(/the rest was not looked at/),
+      expect.stringMatching(/the rest of the file was not checked/),
     );
     const records = said('spoolman', `[${'{},'.repeat(400_000)}{}]`);
     expect(records.errors.length).toBeLessThan(MAX_WRONG + 10);
@@ -291,15 +309,20 @@ describe('a file that is made to hurt', () => {
       'a cell of millions',
       'printers',
       `ID,Maker,Model,Tags\nP1,a,b,${'x'.repeat(4_000_000)}\n`,
-      /longer than the 65536/,
+      /exceeds the limit of 65536/,
     ],
-    ['millions of cells', 'spools', `Filament,Total\n${','.repeat(4_000_000)}`, /longer than the 65536/],
-    ['millions of quotes', 'spools', `Filament,Total\n"${'""'.repeat(2_000_000)}"`, /longer than the 65536/],
+    ['millions of cells', 'spools', `Filament,Total\n${','.repeat(4_000_000)}`, /exceeds the limit of 65536/],
+    [
+      'millions of quotes',
+      'spools',
+      `Filament,Total\n"${'""'.repeat(2_000_000)}"`,
+      /exceeds the limit of 65536/,
+    ],
     [
       'thousands of columns',
       'printers',
       `ID,${Array.from({ length: 5_000 }, (_, n) => `c${n}`).join()}\n1,2\n`,
-      /5001 columns, and at most 200/,
+      /5001 columns; the limit is 200/,
     ],
   ] as const)('is refused with %s, at its place and in no time', (_what, kind, text, words) => {
     const { errors, seconds } = said(kind, text);

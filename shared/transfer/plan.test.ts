@@ -13,7 +13,7 @@ describe('a file as a whole', () => {
   it('is refused with each thing that is wrong, by line, and then does nothing', () => {
     const csv = 'ID,Material,Colour\nF7,PLA,Green\nF8,PLA,green\nF9,,x\n';
     expect(errors('filament', csv)).toEqual([
-      error(3, 'Colour', 'the same filament as in line 2'),
+      error(3, 'Colour', 'filament already appears on line 2'),
       error(4, 'Material', 'is missing'),
     ]);
   });
@@ -23,10 +23,10 @@ describe('a file as a whole', () => {
     ['a header twice', 'ID,Note,id\n', error(1, 'id', '“ID” and “id”')],
     ['a column under two names', 'ID,Note,Comment\n', error(1, 'Comment', '“Note” and “Comment”')],
     ['an unknown header twice', 'ID,x,X\n', error(1, 'X', '“x” and “X”')],
-    ['too many cells', 'ID,Note\nF1,a,b\n', error(2, null, '3 cells, and the header 2')],
-    ['an id twice', 'ID,Note\nF1,a\n\nF1,b\n', error(4, 'ID', 'F1 is in line 2 already')],
+    ['too many cells', 'ID,Note\nF1,a,b\n', error(2, null, '3 cells, but the header has 2')],
+    ['an id twice', 'ID,Note\nF1,a\n\nF1,b\n', error(4, 'ID', 'F1 already appears on line 2')],
     ['nothing in it', '\n\n', error(1, null, 'the file is empty')],
-    ['an open quote', 'ID,Note\nF1,"a\n', error(2, '4', 'never closed')],
+    ['an open quote', 'ID,Note\nF1,"a\n', error(2, '4', 'Missing closing quote')],
     ['a NUL', 'ID,Note\nF1,\0\n', error(2, '4', 'NUL')],
   ])('is refused with %s', (_name, csv, expected) => expect(errors('filament', csv)).toEqual([expected]));
 

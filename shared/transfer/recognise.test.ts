@@ -41,7 +41,7 @@ describe('JSON', () => {
 
   it.each([
     ['damaged', '{"spools":[', /damaged/],
-    ['of something else', '{"hello":1}', /no program that is known/],
+    ['of something else', '{"hello":1}', /format is not recognised/],
   ])('that is %s is nothing, and why', (_what, text, why) => {
     const said = recognise(text);
     expect(said.kind === null && said.message).toMatch(why);
@@ -50,8 +50,8 @@ describe('JSON', () => {
 
 it('what is no text at all is said in words', () => {
   expect(notText(Uint8Array.of())?.message).toBe('The file is empty.');
-  expect(notText(Uint8Array.of(0x50, 0x4b, 3, 4, 0))?.message).toMatch(/save the sheet as CSV/);
-  expect(notText(Uint8Array.of(0x89, 0x50, 0, 1))?.message).toMatch(/no text file/);
+  expect(notText(Uint8Array.of(0x50, 0x4b, 3, 4, 0))?.message).toMatch(/Save the sheet as CSV/);
+  expect(notText(Uint8Array.of(0x89, 0x50, 0, 1))?.message).toMatch(/not a text file/);
   expect(notText(Uint8Array.of(0xff, 0xfe, 0x49, 0))).toBeNull();
   expect(notText(new TextEncoder().encode('ID\n'))).toBeNull();
 });

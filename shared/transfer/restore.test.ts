@@ -101,7 +101,7 @@ it('a job whose grams were weighed away is left out alone, and comes once they a
   expect(leftOut).toBe(1);
   expect(warnings).toMatchObject([
     { why: { code: 'noHistory' } },
-    { path: 'jobs.big', message: expect.stringMatching(/^left out: .*390/) as unknown },
+    { path: 'jobs.big', message: expect.stringMatching(/^skipped: .*390/) as unknown },
   ]);
   expect([...other.jobs.keys()]).toEqual(['other']);
   send([weighed(500_000)], other);
@@ -187,13 +187,13 @@ describe('a file', () => {
 
   it.each([
     ['ends too early', text.slice(0, 200), /not JSON/],
-    ['is of a later version', text.replace('"version":1', '"version":2'), /newer PrintRaft/],
+    ['is of a later version', text.replace('"version":1', '"version":2'), /newer version of PrintRaft/],
     [
       'has a list without end',
       text.replace('"moreHexes":[]', `"moreHexes":[${'1,'.repeat(400_000)}1]`),
-      /no export/,
+      /not a full PrintRaft export/,
     ],
-    ['is another JSON', '{"spools":[]}', /no export of everything/],
+    ['is another JSON', '{"spools":[]}', /not a full PrintRaft export/],
     ['has a record of another shape', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
   ])('that %s brings nothing, and says why', (_what, wrong, why) => {
     const { commands, errors } = restore(wrong, new Tables());

@@ -114,7 +114,7 @@ describe('a job whose spool ran out and was thrown away while it printed', () =>
     { type: 'spool.retire', id: 'empty' },
   ]);
   const jobs = csvOf('jobs', shop);
-  const refused = [{ message: 'The spool empty is retired.' }];
+  const refused = [{ message: 'Spool empty is retired.' }];
   function withItsStock(): Tables {
     const other = new Tables();
     for (const name of ['filament', 'printers', 'spools'] as const) bringIn(name, csvOf(name, shop), other);
@@ -125,7 +125,7 @@ describe('a job whose spool ran out and was thrown away while it printed', () =>
     const other = withItsStock();
     expect(bringIn('jobs', jobs, other)).toMatchObject({
       errors: [],
-      warnings: [{ line: 2, message: 'the spool empty is retired: the job asks for PLA Red instead' }],
+      warnings: [{ line: 2, message: 'spool empty is retired: the job will use PLA Red instead' }],
     });
     expect(other.jobs.get('J')).toMatchObject({
       status: 'Queued',

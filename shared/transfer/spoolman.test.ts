@@ -197,7 +197,7 @@ describe('a product that is here already', () => {
     expect(shop.spools.get('S-SM-3')?.filament).toBe('F1');
     expect(plan.same).toEqual([{ path: '[0].filament', id: 'F1' }]);
     expect(plan.warnings).toMatchObject([
-      { path: '[0].filament', message: expect.stringContaining('as F1') as string },
+      { path: '[0].filament', message: expect.stringContaining('(F1)') as string },
     ]);
   });
 

@@ -21,7 +21,7 @@ describe('a text', () => {
 
   it('is filled in as it is, whatever a name looks like', () => {
     for (const job of ['<b>J</b>', '{{printer}}', '$t(refusals.over)', 'a & b', '\u202eright', '🖨️']) {
-      expect(ENGLISH.t('refusals.held', { job })).toBe(`${job} is on hold: let it go on first.`);
+      expect(ENGLISH.t('refusals.held', { job })).toBe(`${job} is on hold. Resume it first.`);
     }
   });
 

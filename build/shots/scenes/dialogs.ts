@@ -21,7 +21,7 @@ export const DIALOGS: readonly Scene[] = [
     screen: 'filament',
     async act(hands) {
       await addSpool(hands);
-      await hands.field('Filament is').selectOption('new');
+      await hands.field('Filament to use').selectOption('new');
     },
   },
   {
@@ -52,7 +52,7 @@ export const DIALOGS: readonly Scene[] = [
     before: answerFor('manage', { ok: true, invitation: INVITATION }),
     async act({ press, see }) {
       await press('Add a workstation');
-      await press('Make an invitation');
+      await press('Create invitation');
       await see('.invitation-qr');
     },
   },

@@ -152,8 +152,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     stage: 'busy',
     screen: 'printers',
     async act({ press, item }) {
-      await press('Who works here?');
-      await item('Another name…').click();
+      await press('Select operator');
+      await item('Add a name…').click();
     },
   },
   'shop.invite': { name: 'dialog-invite', stage: 'busy', screen: 'shop', act: press('Add a workstation') },
@@ -169,8 +169,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     stage: 'shopless',
     screen: 'printers',
     async act({ page, say, press, see }) {
-      await page.getByLabel(say('Address of a workstation')).fill('Laser-PC:');
-      await press('Ask there');
+      await page.getByLabel(say('Workstation address')).fill('Laser-PC:');
+      await press('Connect');
       await see('.field-error');
     },
   },

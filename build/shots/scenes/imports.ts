@@ -83,7 +83,7 @@ export const IMPORTS: readonly Scene[] = [
     screen: 'printers',
     async act(hands) {
       await giveFile(hands, 'printraft.json', exportOf(3));
-      await hands.page.getByRole('button', { name: hands.say('Import the others') }).waitFor();
+      await hands.page.getByRole('button', { name: hands.say('Import the rest') }).waitFor();
     },
   },
   {
@@ -92,7 +92,7 @@ export const IMPORTS: readonly Scene[] = [
     screen: 'printers',
     async act(hands) {
       await giveFile(hands, 'printers.csv', PRINTERS.join('\n'));
-      await hands.press('Import all of it');
+      await hands.press('Import all');
       await hands.see('.form-said p');
     },
   },
@@ -103,7 +103,7 @@ export const IMPORTS: readonly Scene[] = [
     before: acceptCommands,
     async act(hands) {
       await giveFile(hands, 'printers.csv', PRINTERS.join('\n'));
-      await hands.press('Import all of it');
+      await hands.press('Import all');
       await hands.see('.import-done');
     },
   },

@@ -57,7 +57,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     before: membership({
       invitations: [{ id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS }],
     }),
-    act: ({ press }) => press('Withdraw Ben'),
+    act: ({ press }) => press('Revoke Ben'),
   },
   {
     name: 'lobby-shops',

@@ -21,19 +21,19 @@ export const MENUS: readonly Scene[] = [
       await page.getByRole('dialog').waitFor();
     },
   },
-  { name: 'menu', stage: 'busy', screen: 'printers', act: press('More for MK4S-2') },
+  { name: 'menu', stage: 'busy', screen: 'printers', act: press('More actions for MK4S-2') },
   {
     name: 'menu-start-on',
     stage: 'busy',
     screen: 'jobs',
     async act({ press, item, page }) {
-      await press('More for J-0047');
+      await press('More actions for J-0047');
       await item('Start on').press('ArrowRight');
       await page.getByRole('menuitem', { name: /^X1C-2/ }).waitFor();
     },
   },
   { name: 'menu-files', stage: 'busy', screen: 'filament', act: press('Import and export') },
   { name: 'menu-files-activity', stage: 'busy', screen: 'activity', act: press('Import and export') },
-  { name: 'operator-menu', stage: 'busy', screen: 'printers', act: press('Who works here?') },
+  { name: 'operator-menu', stage: 'busy', screen: 'printers', act: press('Select operator') },
   { name: 'theme-menu', stage: 'busy', screen: 'printers', act: press('Theme') },
 ];

@@ -62,14 +62,14 @@ describe('formatImport', () => {
 it('formats errors as file:line:column', () => {
   const errors = [
     { line: 3, character: 12, column: 'Hex', path: 'line 3, Hex', message: 'must be a colour' },
-    { line: 4, character: 7, path: 'line 4, 7', message: 'A quote that is never closed.' },
+    { line: 4, character: 7, path: 'line 4, 7', message: 'Missing closing quote.' },
     { line: 5, path: 'line 5', message: 'still has spools' },
     { path: '[3].density', message: 'must be a number' },
     { path: '', message: 'Split it.' },
   ];
   expect(formatFileErrors('f.csv', errors).split('\n')).toEqual([
     'f.csv:3:12: Hex: must be a colour',
-    'f.csv:4:7: A quote that is never closed.',
+    'f.csv:4:7: Missing closing quote.',
     'f.csv:5: still has spools',
     'f.csv: [3].density: must be a number',
     'f.csv: Split it.',

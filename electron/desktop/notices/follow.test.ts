@@ -32,12 +32,12 @@ describe('notifications of a workstation', () => {
     vi.advanceTimersByTime(1_000);
     expect(titles).toEqual([]);
     vi.advanceTimersByTime(1_000);
-    expect(titles).toEqual(['Print finished', 'Spool low']);
+    expect(titles).toEqual(['Print finished', 'Spool running low']);
     workstation.becomes(readingOnly);
     vi.advanceTimersByTime(HOUR);
     workstation.becomes(aHealth());
     vi.advanceTimersByTime(HOUR);
-    expect(titles.slice(2)).toEqual(['Reading only', 'Changes are possible again']);
+    expect(titles.slice(2)).toEqual(['Read-only', 'Changes can be saved again']);
   });
 
   it('say nothing of how things were when the app started, nor of records replaced as a whole', () => {
@@ -63,7 +63,7 @@ describe('notifications of a workstation', () => {
     expect(titles).toEqual([]);
     workstation.becomes(aHealth());
     vi.advanceTimersByTime(HOUR);
-    expect(titles).toEqual(['Changes are possible again']);
+    expect(titles).toEqual(['Changes can be saved again']);
   });
 
   it('speak the language that was chosen last', () => {
@@ -72,7 +72,7 @@ describe('notifications of a workstation', () => {
     workstation.becomes(readingOnly);
     window.words = createWords({ language: 'de', locale: 'de' });
     vi.advanceTimersByTime(HOUR);
-    expect(titles).toEqual(['Nur lesen']);
+    expect(titles).toEqual(['Schreibgeschützt']);
   });
 
   it('are told of the kinds that somebody wants to hear of, from the next one on', () => {
@@ -83,12 +83,12 @@ describe('notifications of a workstation', () => {
     workstation.commit(spoolHas('S-1', 500_000), spoolHas('S-1', 1));
     workstation.becomes(readingOnly);
     vi.advanceTimersByTime(HOUR);
-    expect(titles).toEqual(['Spool low']);
+    expect(titles).toEqual(['Spool running low']);
     window.unwanted.clear();
     workstation.becomes(aHealth());
     workstation.commit(jobIs('J-2', 'Running'), jobIs('J-2', 'Done'));
     vi.advanceTimersByTime(HOUR);
-    expect(titles.slice(1).sort()).toEqual(['Changes are possible again', 'Print finished']);
+    expect(titles.slice(1).sort()).toEqual(['Changes can be saved again', 'Print finished']);
   });
 
   it('count in a summary what is wanted, and sum up only where that is wanted', () => {
@@ -101,11 +101,11 @@ describe('notifications of a workstation', () => {
     };
     window.unwanted.add('finished');
     burst();
-    expect(titles).toEqual(['Spool low']);
+    expect(titles).toEqual(['Spool running low']);
     window.unwanted.clear();
     window.unwanted.add('summary');
     burst();
-    expect(titles).toEqual(['Spool low']);
+    expect(titles).toEqual(['Spool running low']);
   });
 
   it('end with it, those that were due too', () => {

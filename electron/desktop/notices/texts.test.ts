@@ -27,24 +27,28 @@ it.each<[Notice, string, string]>([
       kind: 'lost',
       health: aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Workshop', 'Laser-PC'] } }),
     },
-    'Reading only',
-    'Reading only: waiting for Workshop or Laser-PC. Nothing can be changed.',
+    'Read-only',
+    'Read-only: waiting for Workshop or Laser-PC. Changes cannot be saved.',
   ],
   [
     { kind: 'back', health: aHealth({ mode: 'degraded', members: members('Laser-PC') }) },
-    'Changes are possible again',
-    'Changes need Office and Workshop to be on until Laser-PC can be reached again.',
+    'Changes can be saved again',
+    'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
   ],
   [
     { kind: 'asks', name: 'Laser-PC\n' },
-    'Somebody wants to join',
-    'Laser-PC asks to be let into the shop. Compare the six digits before you approve.',
+    'Join request',
+    'Laser-PC wants to join the shop. Compare the six-digit codes before you approve.',
   ],
   [{ kind: 'finished', job: job() }, 'Print finished', 'bracket.gcode on MK4S-1 (J-0042)'],
-  [{ kind: 'low', spool: spool() }, 'Spool low', 'S-0007, Prusament PLA Galaxy Black: 80 g of 1000 g left'],
-  [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spool low', 'S-0007: 80 g of 1000 g left'],
-  [{ kind: 'summary', finished: 12, low: 1 }, 'Meanwhile in the shop', '12 prints finished, 1 spool is low.'],
-  [{ kind: 'summary', finished: 0, low: 4 }, 'Meanwhile in the shop', '4 spools are low.'],
+  [
+    { kind: 'low', spool: spool() },
+    'Spool running low',
+    'S-0007, Prusament PLA Galaxy Black: 80 g of 1000 g left',
+  ],
+  [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spool running low', 'S-0007: 80 g of 1000 g left'],
+  [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
+  [{ kind: 'summary', finished: 0, low: 4 }, 'While you were away', '4 spools are low.'],
 ])('%o reads well', (notice, title, body) => {
   expect(noticeText(ENGLISH, notice, { filaments })).toEqual({ title, body });
 });
@@ -61,8 +65,8 @@ it.each<[Notice, string, string]>([
   ],
   [
     { kind: 'lost', health: aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Büro'] } }) },
-    'Nur lesen',
-    'Nur lesen: wartet auf Büro. Nichts kann geändert werden.',
+    'Schreibgeschützt',
+    'Schreibgeschützt: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
 ])('%o reads well in German', (notice, title, body) => {
   expect(noticeText(german, notice, { filaments })).toEqual({ title, body });

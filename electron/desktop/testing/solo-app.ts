@@ -47,7 +47,7 @@ export async function showsConsole(shown: Shown): Promise<Page> {
 /** Waits until the window says that the app cannot go on. Resolves with the page and the reason it gives. */
 export async function showsTrouble(shown: Shown): Promise<Readonly<{ page: Page; reason: string }>> {
   const page = await pageIn(shown);
-  await page.getByRole('heading', { level: 1, name: 'PrintRaft cannot go on' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'PrintRaft has stopped' }).waitFor();
   return { page, reason: await page.getByRole('alert').innerText() };
 }
 

@@ -17,42 +17,42 @@ describe('the tray', () => {
 
   it('of a shop that is well says how much may fail, what is to do, and offers the window and the end', () => {
     const view = viewOf({}, { printing: 2, waiting: 5 });
-    expect(view.tooltip).toBe('Print shop: Any one workstation may fail and the shop goes on.');
+    expect(view.tooltip).toBe('Print shop: The shop keeps running if any one workstation goes offline.');
     expect(view.menu).toEqual([
-      { kind: 'text', label: 'Any one workstation may fail and the shop goes on.' },
+      { kind: 'text', label: 'The shop keeps running if any one workstation goes offline.' },
       { kind: 'separator' },
-      { kind: 'text', label: '2 printing, 5 waiting' },
+      { kind: 'text', label: '2 printing, 5 queued' },
       { kind: 'separator' },
       { kind: 'action', action: 'show', label: 'Show PrintRaft' },
       { kind: 'action', action: 'newJob', label: 'New job…' },
-      { kind: 'action', action: 'wall', label: 'Wall' },
+      { kind: 'action', action: 'wall', label: 'Wall display' },
       { kind: 'action', action: 'quit', label: 'Quit' },
     ]);
   });
 
   it('of a shop with nothing to spare names who is missing, and says what its own leaving would do', () => {
     expect(labels(viewOf({ mode: 'degraded', mayFail: 0, members: members('Laser-PC') }))).toEqual([
-      'Changes need Office and Workshop to be on until Laser-PC can be reached again.',
-      'What helps: switch on Laser-PC, or check the network there.',
-      'No jobs printing or waiting',
+      'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
+      'To fix this, turn on Laser-PC or check the network.',
+      'No jobs printing or queued',
       'Show PrintRaft',
       'New job…',
-      'Wall',
-      'Quit (the shop will then be reading only)',
+      'Wall display',
+      'Quit (the shop will become read-only)',
     ]);
   });
 
   it('of a shop that takes no changes names those of whom some must come back', () => {
     const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
     const view = viewOf({ mode: 'readingOnly', members: members('Workshop', 'Laser-PC'), waitingFor });
-    expect(view.tooltip).toBe('Print shop: Reading only: waiting for Workshop or Laser-PC.');
-    expect(labels(view)).toContain('What helps: switch on Workshop or Laser-PC, or check the network there.');
+    expect(view.tooltip).toBe('Print shop: Read-only: waiting for Workshop or Laser-PC.');
+    expect(labels(view)).toContain('To fix this, turn on Workshop or Laser-PC or check the network.');
   });
 
   it('of a shop whose workstations contradict each other names those who would decide it', () => {
     const view = viewOf({ mode: 'readingOnly', contradicted: true, members: members('Laser-PC') });
-    expect(view.tooltip).toContain('Reading only: the workstations hold different records.');
-    expect(labels(view)).toContain('What helps: switch on Laser-PC, or check the network there.');
+    expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
+    expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
 
   it('says who wants to join, for as long as that waits', () => {
@@ -62,9 +62,9 @@ describe('the tray', () => {
   });
 
   it('asks for nothing where waiting is all that helps', () => {
-    expect(labels(viewOf({ mode: 'readingOnly' })).join()).not.toMatch('What helps');
+    expect(labels(viewOf({ mode: 'readingOnly' })).join()).not.toMatch('To fix this');
     expect(labels(viewOf({ mode: 'starting', members: members('Workshop') })).join()).not.toMatch(
-      'What helps',
+      'To fix this',
     );
   });
 
@@ -77,12 +77,12 @@ describe('the tray', () => {
     );
     expect(labels(view)).toEqual([
       'Änderungen brauchen Office und Workshop bis zur Rückkehr von Laser-PC.',
-      'Was hilft: Laser-PC einschalten oder dort das Netz prüfen.',
-      'Kein Auftrag druckt oder wartet',
+      'Abhilfe: Laser-PC einschalten oder das Netzwerk prüfen.',
+      'Keine Aufträge im Druck oder wartend',
       'PrintRaft zeigen',
       'Neuer Auftrag …',
       'Wandanzeige',
-      'Beenden (die Werkstatt kann dann nur noch lesen)',
+      'Beenden (die Werkstatt ist dann schreibgeschützt)',
     ]);
   });
 
@@ -90,7 +90,7 @@ describe('the tray', () => {
     const view = trayView(ENGLISH, NO_SHOP, none);
     expect(view.icon).toBe('starting');
     expect(labels(view)).toEqual([
-      'This workstation belongs to no shop yet: found one here, or join one.',
+      'This workstation is not part of a shop yet. Create one or join one.',
       'Show PrintRaft',
       'Quit',
     ]);
@@ -101,10 +101,8 @@ describe('the tray', () => {
       (what) => ({ code: 'records', what }) as const,
     );
     expect(labels(viewOf({ findings })).slice(1, 4)).toEqual([
-      ...findings
-        .slice(0, 2)
-        .map(({ what }) => `Something was wrong with the records of this workstation: ${what}`),
-      'No jobs printing or waiting',
+      ...findings.slice(0, 2).map(({ what }) => `A problem was found in this workstation’s data: ${what}`),
+      'No jobs printing or queued',
     ]);
   });
 });
@@ -112,9 +110,9 @@ describe('the tray', () => {
 it('the tray of a workstation that does not run says why', () => {
   const view = failedView(ENGLISH, 'the disk is full\nand more');
   expect(view.icon).toBe('readingOnly');
-  expect(view.tooltip).toBe('PrintRaft does not run: the disk is full and more');
+  expect(view.tooltip).toBe('PrintRaft is not running: the disk is full and more');
   expect(labels(view)).toEqual([
-    'PrintRaft does not run.',
+    'PrintRaft is not running.',
     'the disk is full and more',
     'Show PrintRaft',
     'Quit',

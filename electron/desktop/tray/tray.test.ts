@@ -96,7 +96,7 @@ describe('the tray icon', () => {
     press(menu(), 'Show PrintRaft');
     tray.show(well);
     press(menu(), 'New job…');
-    press(menu(), 'Wall');
+    press(menu(), 'Wall display');
     press(menu(), 'Quit');
     click()!();
     expect(done).toEqual(['show', 'newJob', 'wall', 'quit', 'show']);

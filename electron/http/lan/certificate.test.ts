@@ -105,7 +105,9 @@ describe('the certificate', () => {
 
   it('of a newer program is left alone', async () => {
     await writeFile(file, '{"format":2}');
-    await expect(ownCertificate(directory)(HERE)).rejects.toThrow(/newer PrintRaft: update/);
+    await expect(ownCertificate(directory)(HERE)).rejects.toThrow(
+      /newer version of PrintRaft: please update/,
+    );
     expect(await readFile(file, 'utf8')).toBe('{"format":2}');
   });
 

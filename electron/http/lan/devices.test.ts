@@ -142,9 +142,9 @@ describe('the file', () => {
 
   it.each([
     ['no JSON', '{', /cannot be read/],
-    ['of another shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: put a good one back/],
+    ['of another shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
     ['with more than it knows', '{"format":1,"devices":[],"more":1}', /is damaged/],
-    ['of a newer program', '{"format":2,"devices":[]}', /newer PrintRaft: update/],
+    ['of a newer program', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
   ])('that is %s is refused with a sentence, and left as it is', async (_what, text, sentence) => {
     await writeFile(file, text);
     const opening = open();

@@ -112,11 +112,11 @@ describe('a browser', () => {
   });
 
   it.each([
-    ['de-AT,de;q=0.9,en;q=0.8', 'de', 'Dieses Gerät ist noch nicht eingelassen'],
+    ['de-AT,de;q=0.9,en;q=0.8', 'de', 'Dieses Gerät hat noch keinen Zugriff'],
     ['en;q=0.5, de;q=0.7', 'de', 'Am Arbeitsplatz'],
-    ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device is not let in yet'],
-    [';;q=,,', 'en', 'This device is not let in yet'],
-    [undefined, 'en', 'This device is not let in yet'],
+    ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device does not have access yet'],
+    [';;q=,,', 'en', 'This device does not have access yet'],
+    [undefined, 'en', 'This device does not have access yet'],
   ])('that asks for %s gets it in that language', async (languages, lang, says) => {
     const served = await serveTablet();
     const asked = { ...visit, ...(languages !== undefined && { 'accept-language': languages }) };

@@ -100,7 +100,7 @@ describe('an action', () => {
     await expectProblem(
       ask('POST', { action: 'decline', id: 'r-9' }),
       409,
-      /^That workstation does not ask any more\.$/,
+      /^That join request is no longer active\.$/,
       'noRequest',
     );
   });
@@ -128,8 +128,8 @@ describe('an action', () => {
   });
 
   it('that cannot be carried out now is a 503, one of which nobody knows a 504', async () => {
-    served.solo.answerManage(() => Promise.reject(new Unavailable('Reading only.')));
-    await expectProblem(ask('POST', { action: 'leave' }), 503, /^Reading only\.$/);
+    served.solo.answerManage(() => Promise.reject(new Unavailable('Read-only.')));
+    await expectProblem(ask('POST', { action: 'leave' }), 503, /^Read-only\.$/);
     served.solo.answerManage(() => Promise.reject(new UnknownOutcome('The leader went away.')));
     await expectProblem(ask('POST', { action: 'leave' }), 504, /went away/);
   });

@@ -54,7 +54,7 @@ describe('a table', () => {
     const refused = await bring('printers', `ID,Maker,Model\n${rows}\n`);
     expect(refused.status).toBe(422);
     expect(JSON.stringify(refused.body)).toMatch(
-      /Split it into parts of 1000 rows, each with the first line/,
+      /Split it into parts of 1000 rows, each with the header row/,
     );
     expect(served.solo.shop.printers.size).toBe(0);
   });

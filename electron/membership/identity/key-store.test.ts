@@ -134,7 +134,7 @@ it.each([
   [
     'a newer format',
     '{"format":2}',
-    /was written by a newer PrintRaft: update this one\.$/,
+    /was written by a newer version of PrintRaft: please update this workstation\.$/,
     NewerIdentityError,
   ],
 ])('%s is refused in one sentence that names the file and no key', async (_what, text, says, kind) => {

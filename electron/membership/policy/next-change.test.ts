@@ -40,7 +40,7 @@ describe('Every workstation is a full replica', () => {
       rule: 'a newcomer learns as soon as it belongs to the shop',
       given: shop('A', 'AB', {}, { configuration: { voters: ['A'], outgoing: [], learners: [] } }),
       then: 'A | B',
-      says: ['B is being brought up to date'],
+      says: ['B is syncing'],
     },
     {
       rule: 'though it is switched off',
@@ -56,13 +56,13 @@ describe('Every workstation is a full replica', () => {
       rule: 'several at once',
       given: shop('ABC', 'ABCDEF', {}, configured('ABC', 'D')),
       then: 'ABC | DEF',
-      says: ['E and F are being brought up to date'],
+      says: ['E and F are syncing'],
     },
     {
       rule: 'a learner that is removed learns no more',
       given: shop('ABC', 'ABCDE', { D: leaving }),
       then: 'ABC | E',
-      says: ['D is removed'],
+      says: ['D was removed'],
     },
     {
       rule: 'one that the roster no longer knows neither',
@@ -79,20 +79,20 @@ describe('How many vote', () => {
       rule: 'one while fewer than three members are caught up',
       given: shop('A', 'AB'),
       then: '-',
-      says: ['A alone decides until two more workstations are up to date and stable'],
+      says: ['A confirms changes alone until two more workstations are up to date and stable'],
     },
     {
       rule: 'who waits for any other where it is to go',
       given: shop('A', 'ABC', { A: leaving, ...all('BC', silent(MIN)) }),
       then: '-',
-      says: ['A is removed as soon as one of B, C is on'],
+      says: ['A will be removed as soon as one of B, C is on'],
     },
     { rule: 'however many are switched off', given: shop('A', 'ABC', { C: silent(MIN) }), then: '-' },
     {
       rule: 'then three, in one change',
       given: shop('A', 'ABC'),
       then: 'ABC |',
-      says: ['A, B and C decide: B and C are up to date and stable'],
+      says: ['A, B and C confirm changes: B and C are up to date and stable'],
     },
     { rule: 'three from four members', given: shop('A', 'ABCD'), then: 'ABC | D' },
     {
@@ -109,7 +109,7 @@ describe('How many vote', () => {
       rule: 'five from seven members that are there for 80 % or more',
       given: shop('ABC', 'ABCDEFG', all('ABCDEFG', present)),
       then: 'ABCDE | FG',
-      says: ['A, B, C, D and E decide: D and E are up to date and stable'],
+      says: ['A, B, C, D and E confirm changes: D and E are up to date and stable'],
     },
     {
       rule: 'of which one that is being removed is none',
@@ -238,14 +238,14 @@ describe('A silent voter', () => {
       rule: 'is swapped after 60 s in one change, if somebody healthy can',
       given: shop('ABC', 'ABCD', { C: silent(3 * MIN + 5) }),
       then: 'ABD | C',
-      says: ['D decides instead of C: silent for 3 min'],
+      says: ['D confirms changes instead of C: offline for 3 min'],
     },
     { rule: 'not before', given: shop('ABC', 'ABCD', { C: silent(MIN - 1) }), then: '-', says: [] },
     {
       rule: 'stays with nobody to vote instead: a bare removal gains nothing',
       given: shop('ABC', 'ABC', { C: silent(90 * MIN) }),
       then: '-',
-      says: ['C still decides, though it has been silent for 1 h: nobody else is ready to'],
+      says: ['C keeps its role, though it has been offline for 1 h: no replacement is ready'],
     },
     {
       rule: 'stays while whoever could vote is not stable yet',
@@ -261,7 +261,10 @@ describe('A silent voter', () => {
       rule: 'and another are swapped together',
       given: shop('ABCDE', 'ABCDEFG', { B: silent(2 * MIN), C: silent(3 * MIN) }),
       then: 'ADEFG | BC',
-      says: ['F decides instead of C: silent for 3 min', 'G decides instead of B: silent for 2 min'],
+      says: [
+        'F confirms changes instead of C: offline for 3 min',
+        'G confirms changes instead of B: offline for 2 min',
+      ],
     },
     {
       rule: 'goes before another where only one can vote instead: who is silent for longer',
@@ -285,7 +288,7 @@ describe('Quitting, or going to sleep', () => {
       rule: 'a voter is swapped at once',
       given: shop('ABC', 'ABCD', { C: quitting }),
       then: 'ABD | C',
-      says: ['D decides instead of C: switched off or asleep'],
+      says: ['D confirms changes instead of C: shut down or asleep'],
     },
     {
       rule: 'even if its leader is new: it asks, and nobody judges',
@@ -311,13 +314,13 @@ describe('Quitting, or going to sleep', () => {
       rule: 'a voter stays one, where nobody can vote instead and a majority is left',
       given: shop('ABC', 'ABC', { C: quitting }),
       then: '-',
-      says: ['C still decides, though it is about to be switched off: nobody else is ready to'],
+      says: ['C keeps its role, though it is shutting down: no replacement is ready'],
     },
     {
       rule: 'and the shop is told, where none is left',
       given: shop('ABC', 'ABC', { B: silent(5), C: quitting }),
       then: '-',
-      says: ['Without C: reading only until two of A, B, C are on'],
+      says: ['Without C: read-only until two of A, B, C are on'],
     },
     {
       rule: 'a leader that stays a voter lets another lead',
@@ -378,7 +381,7 @@ describe('Quitting, or going to sleep', () => {
       rule: 'the last one of a shop says what will be',
       given: shop('A', 'AB', { A: quitting, B: silent(5) }),
       then: '-',
-      says: ['Without A: reading only until A is on'],
+      says: ['Without A: read-only until A is on'],
     },
     { rule: 'a learner just goes', given: shop('ABC', 'ABCD', { D: quitting }), then: '-', says: [] },
     {
@@ -395,7 +398,7 @@ describe('Removing a member that votes', () => {
       rule: 'somebody votes instead, in the same change that removes it',
       given: shop('ABC', 'ABCD', { C: leaving }),
       then: 'ABD |',
-      says: ['D decides instead of C: removed from the shop'],
+      says: ['D confirms changes instead of C: removed from the shop'],
     },
     {
       rule: 'before any that quits or is silent',
@@ -406,13 +409,13 @@ describe('Removing a member that votes', () => {
       rule: 'where nobody can, the number is lowered to an odd one: of three, one is left',
       given: shop('ABC', 'ABC', { C: leaving }),
       then: 'A | B',
-      says: ['A alone decides: C is removed, and nobody else is ready to'],
+      says: ['A confirms changes alone: C was removed, and no replacement is ready'],
     },
     {
       rule: 'of five, three',
       given: shop('ABCDE', 'ABCDE', { C: leaving }),
       then: 'ABD | E',
-      says: ['A, B and D decide: C is removed, and nobody else is ready to'],
+      says: ['A, B and D confirm changes: C was removed, and no replacement is ready'],
     },
     {
       rule: 'of which those that are there stay',
@@ -448,15 +451,15 @@ describe('Removing a member that votes', () => {
       rule: 'never so that those who are left could not work: then it waits for them',
       given: shop('ABCDE', 'ABCDE', { B: silent(5), C: silent(5), D: leaving, E: leaving }),
       then: '-',
-      says: ['D and E are removed as soon as two of A, B, C are on'],
+      says: ['D and E will be removed as soon as two of A, B, C are on'],
     },
     {
       rule: 'nor with a majority that is about to quit',
       given: shop('ABCDE', 'ABCDE', { B: quitting, C: silent(5), D: leaving, E: leaving }),
       then: '-',
       says: [
-        'D and E are removed as soon as two of A, B, C are on',
-        'B still decides, though it is about to be switched off: nobody else is ready to',
+        'D and E will be removed as soon as two of A, B, C are on',
+        'B keeps its role, though it is shutting down: no replacement is ready',
       ],
     },
     {

@@ -1,4 +1,5 @@
 import { type ComponentType, memo, type Ref } from 'react';
+import { Trans } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { asksWords } from '../../../shared/contract/words.ts';
 import type { Job } from '../../../shared/domain/model.ts';
@@ -136,7 +137,13 @@ export function JobPrinters({ job }: Readonly<{ job: Job }>) {
 
 /** For how long it has been printing, or since when it is what it is. */
 export function When({ job }: Readonly<{ job: Job }>) {
+  const { t } = useWords();
   const startedAt = useReplica(({ tables }) => tables.prints.get(job.print ?? '')?.startedAt);
-  if (job.status === 'Running' && startedAt !== undefined) return <Since at={startedAt} />;
+  if (job.status === 'Running' && startedAt !== undefined)
+    return (
+      <span className="muted">
+        <Trans t={t} i18nKey="printers.elapsed" components={{ since: <Since at={startedAt} /> }} />
+      </span>
+    );
   return <Moment at={job.completedAt ?? job.createdAt} />;
 }

@@ -18,7 +18,7 @@ const Hex = z
   .string()
   .regex(/^#[0-9a-fA-F]{6}$/, 'must be a colour like #1a2b3c')
   .transform(lowerCase);
-const MoreHexes = z.array(Hex).max(7, 'must be at most 7 further colours');
+const MoreHexes = z.array(Hex).max(7, 'must be at most 7 additional colours');
 
 /** Null or empty text means that the value is unknown. */
 export const filamentFields = {

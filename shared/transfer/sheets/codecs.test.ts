@@ -47,7 +47,7 @@ it.each([
   'Infinity',
   '--1',
   '5 g',
-])('%j is no number', (cell) => expect(readDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
+])('%j is not a number', (cell) => expect(readDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
 
 it('lists keep semicolons and backslashes of their items', () => {
   const item = fc

@@ -50,13 +50,13 @@ describe('filament', () => {
 
   it('keeps its material', () => {
     expect(errors('filament', 'ID,Material\nF1,ABS\n')).toEqual([
-      error(2, 'Material', 'is PLA and cannot change'),
+      error(2, 'Material', 'is PLA and cannot be changed'),
     ]);
   });
 
   it('that is twice in the file is told by the line where it is first', () => {
     expect(errors('filament', 'Maker,Material,Colour\nX,PLA,Mint\nx,pla,mint\n')).toEqual([
-      error(3, 'Colour', 'this is the same filament as in line 2'),
+      error(3, 'Colour', 'this filament already appears on line 2'),
     ]);
   });
 
@@ -64,20 +64,20 @@ describe('filament', () => {
     const csv = (price: string) => `Material;Colour;Price\nPLA;Green;${price}\n`;
     expect(commands('filament', csv('24,99'))).toMatchObject([{ priceCents: 2_499 }]);
     expect(commands('filament', csv('24.99'))).toMatchObject([{ priceCents: 2_499 }]);
-    expect(errors('filament', csv('1.234'))).toEqual([error(2, 'Price', 'two ways: write 1,234 or 1234')]);
+    expect(errors('filament', csv('1.234'))).toEqual([error(2, 'Price', 'ambiguous: enter 1,234 or 1234')]);
   });
 
   it.each([
     ['Hex', '#GGG', 'must be a colour like #1a2b3c'],
     ['Further hexes', '#00ff00; red', 'must be a colour'],
     ['Density (g/cm³)', '0', 'must be at least 100 mg/cm³'],
-    ['Density (g/cm³)', 'heavy', '“heavy” is no number'],
-    ['Density (g/cm³)', '1.24e0', 'is no number'],
-    ['Price', '"1,234"', 'two ways: write 1.234 or 1234'],
+    ['Density (g/cm³)', 'heavy', '“heavy” is not a number'],
+    ['Density (g/cm³)', '1.24e0', 'is not a number'],
+    ['Price', '"1,234"', 'ambiguous: enter 1.234 or 1234'],
     ['Price', '"1.234,5"', 'thousands separator'],
     ['Price', '"1,234.5"', 'thousands separator'],
     ['Price', '1 234', 'thousands separator'],
-    ['Price', '1.999', 'more than 2 decimals'],
+    ['Price', '1.999', 'more than 2 decimal places'],
     ['Price', '99999999999999999999', 'too large'],
     ['Nozzle (°C)', '210.5', 'whole number'],
     ['Retired', 'perhaps', 'must be yes or no'],

@@ -23,7 +23,7 @@ describe('jobs', () => {
     const csv = 'ID,File,Weight,Material,Status\nJ8,b,1,PLA,done\nJ9,c,1,PLA,queued\n';
     const { warnings, creates, same } = planCsv('jobs', csv, shop());
     expect(warnings).toMatchObject([
-      { line: 2, column: 'Status', message: expect.stringMatching(/is over/) as string },
+      { line: 2, column: 'Status', message: expect.stringMatching(/has ended/) as string },
     ]);
     expect([creates, same]).toEqual([[{ line: 3, id: 'J9', generated: false }], []]);
   });
@@ -35,7 +35,7 @@ describe('jobs', () => {
     expect(commands('jobs', 'ID,Note\nJ2,too thin\n')).toMatchObject([
       { type: 'job.edit', note: 'too thin' },
     ]);
-    expect(errors('jobs', 'ID,Weight\nJ2,2\n')).toEqual([error(2, null, 'J2 is over')]);
+    expect(errors('jobs', 'ID,Weight\nJ2,2\n')).toEqual([error(2, null, 'J2 has ended')]);
   });
 
   it.each<[string, string, ReturnType<typeof error>]>([
@@ -52,23 +52,23 @@ describe('jobs', () => {
     [
       'of which nothing is left',
       'ID,File,Weight,Copies,Done\nJ9,c,1,2,2\n',
-      error(2, 'Copies done', 'none is left'),
+      error(2, 'Copies done', 'nothing left'),
     ],
     ['due in the year 9999', 'ID,Due\nJ1,9999-01-01\n', error(2, 'Due (UTC)', 'before the year 2200')],
-    ['with 1e9 copies', 'ID,Copies\nJ1,1e9\n', error(2, 'Copies', 'is no number')],
+    ['with 1e9 copies', 'ID,Copies\nJ1,1e9\n', error(2, 'Copies', 'is not a number')],
     ['with a billion copies', 'ID,Copies\nJ1,1000000000\n', error(2, 'Copies', 'at most 10000')],
     [
       'that ask for more than there is',
       'File,Weight,Spool\nc,301,S1\n',
       error(2, 'Weight (g)', 'Spool S1 has only 300 g'),
     ],
-    ['that ask for nothing', 'File,Weight\nc,1\n', error(2, 'Material', 'which material')],
+    ['that ask for nothing', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
     ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'is missing')],
     ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'is missing')],
   ])('are refused %s', (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
 
   it('are counted together: the second finds what the first left', () => {
     const csv = 'File,Weight,Spool\na,200,S1\nb,200,S1\n';
-    expect(errors('jobs', csv)).toEqual([error(3, 'Weight (g)', '100 g that nobody was promised')]);
+    expect(errors('jobs', csv)).toEqual([error(3, 'Weight (g)', '100 g available')]);
   });
 });

@@ -30,7 +30,7 @@ describe('printers', () => {
   });
 
   it('are refused with fewer slots than they have spools in', () => {
-    expect(errors('printers', 'ID,Slots\nP1,1\n')).toEqual([error(2, null, 'Slot 2 of P1 holds S2')]);
+    expect(errors('printers', 'ID,Slots\nP1,1\n')).toEqual([error(2, null, 'Slot 2 of P1 already holds S2')]);
     expect(errors('printers', 'ID,Nozzles\nP1,0.4; thick\n')).toEqual([error(2, 'Nozzles (mm)', 'thick')]);
   });
 });

@@ -83,13 +83,17 @@ describe('spools', () => {
   });
 
   it.each<[string, string, ReturnType<typeof error>]>([
-    ['another filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot change')],
+    ['another filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot be changed')],
     ['other words for it', 'ID,Filament,Colour\nS1,F1,Blue\n', error(2, 'Colour', 'F1 is eSun PLA Red')],
-    ['another total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot change')],
-    ['more than it holds', 'ID,Remaining\nS1,1000.001\n', error(2, 'Remaining (g)', 'in total')],
+    ['another total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
+    ['more than it holds', 'ID,Remaining\nS1,1000.001\n', error(2, 'Remaining (g)', 'initial weight')],
     ['less than nothing', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
-    ['a place beside its printer', 'ID,Printer,Location\nS1,P1,Box\n', error(2, 'Location', 'is in P1')],
-    ['a slot without a printer', 'ID,Slot\nS3,1\n', error(2, 'Slot', 'without a printer')],
+    [
+      'a place beside its printer',
+      'ID,Printer,Location\nS1,P1,Box\n',
+      error(2, 'Location', 'is loaded in P1'),
+    ],
+    ['a slot without a printer', 'ID,Slot\nS3,1\n', error(2, 'Slot', 'requires a printer')],
     ['a slot that is taken', 'ID,Printer,Slot\nS3,P1,1\n', error(2, 'Slot', 'holds S1')],
     ['a slot that is none', 'ID,Printer,Slot\nS3,P1,9\n', error(2, 'Slot', 'has 2 slots')],
     ['a printer that is none', 'ID,Printer\nS3,P9\n', error(2, 'Printer', 'no printer P9')],

@@ -1,15 +1,15 @@
 /** The page of a browser on the LAN that is not let in yet. */
 export const device = {
-  title: "PrintRaft: connect this device",
-  heading: "This device does not have access yet",
+  title: 'PrintRaft: connect this device',
+  heading: 'This device does not have access yet',
   explained:
-    "Only registered devices can connect. Run {{command}} on the workstation, then open the link it prints on this device, or paste the token below.",
+    'Only registered devices can connect. Run {{command}} on the workstation, then open the printed link in this browser, or paste the token below.',
   token: 'Token',
-  submit: "Connect this device",
-  noScript: "PrintRaft requires JavaScript.",
-  moment: "Connecting…",
-  silent: "The workstation is not responding.",
+  submit: 'Connect this device',
+  noScript: 'PrintRaft requires JavaScript.',
+  moment: 'Connecting…',
+  silent: 'The workstation is not responding.',
   unknown:
-    "This token is not valid. Run printraft devices add NAME on the workstation, then open the link it prints on this device.",
-  tooMany: "Too many failed attempts. Try again in a minute.",
+    'This token is not valid. Run printraft devices add NAME on the workstation, then open the printed link in this browser.',
+  tooMany: 'Too many failed attempts. Try again in a minute.',
 } as const;
