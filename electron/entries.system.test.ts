@@ -214,7 +214,11 @@ describe('a data directory', () => {
   it.each([
     { name: 'not JSON', text: '{"format":3,', says: /shop\.json is damaged: it is not JSON\.$/ },
     { name: 'of another shape', text: '{"format":3,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
-    { name: 'of a newer program', text: '{"format":4}', says: /newer PrintRaft: update this one\.$/ },
+    {
+      name: 'of a newer program',
+      text: '{"format":4}',
+      says: /newer version of PrintRaft: please update this workstation\.$/,
+    },
   ])('whose shop.json is $name stays as it is', async ({ text, says }) => {
     const data = await emptyPlace();
     await writeFile(join(data, 'shop.json'), text);

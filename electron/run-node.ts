@@ -10,6 +10,7 @@ import type { Finding } from '../shared/contract/health.ts';
 import { Welcome } from './admission.ts';
 import { computerName } from './computer-name.ts';
 import { createDiscovery } from './discovery/discovery.ts';
+import {
   type Belonging,
   BelongingError,
   foundShop,

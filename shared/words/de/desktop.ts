@@ -3,11 +3,12 @@ import type { desktop as english } from '../en/desktop.ts';
 
 export const desktop: Translation<typeof english> = {
   notices: {
-    lost: "Schreibgeschützt",
-    lostText: "{{sentence}} Änderungen können nicht gespeichert werden.",
+    lost: 'Schreibgeschützt',
+    lostText: '{{sentence}} Änderungen können nicht gespeichert werden.',
     back: 'Änderungen sind wieder möglich',
-    asks: "Beitrittsanfrage",
-    asksText: "{{name}} möchte der Werkstatt beitreten. Vor dem Zulassen die sechsstelligen Codes vergleichen.",
+    asks: 'Beitrittsanfrage',
+    asksText:
+      '{{name}} möchte der Werkstatt beitreten. Vor dem Zulassen die sechsstelligen Codes vergleichen.',
     finished: 'Druck fertig',
     finishedText: '{{file}} ({{job}})',
     finishedOn: '{{file}} auf {{printer}} ({{job}})',
@@ -23,14 +24,14 @@ export const desktop: Translation<typeof english> = {
     only: '{{what}}.',
   },
   trouble: {
-    title: "PrintRaft wurde angehalten",
-    safe: "Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.",
+    title: 'PrintRaft wurde angehalten',
+    safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',
     onlyOne:
       'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann stattdessen den Datenordner aus einer Sicherung zurückholen und noch einmal versuchen.',
     again: 'Noch einmal versuchen',
     startOver: 'Neu anfangen',
     quit: 'Beenden',
-    unforeseen: "Unerwarteter Fehler: „{{message}}“",
+    unforeseen: 'Unerwarteter Fehler: „{{message}}“',
     window: 'Das Fenster ist innerhalb einer Minute mehrmals abgestürzt.',
     fullHelp: 'Dort Platz schaffen und noch einmal versuchen: Es geht weiter, wo es aufgehört hat.',
     notWritableHelp:
@@ -44,24 +45,24 @@ export const desktop: Translation<typeof english> = {
   export: { title: 'Exportieren', button: 'Exportieren', table: 'Tabelle (CSV)', json: 'JSON' },
   notSaved: {
     busy: 'Nicht gespeichert: Eine andere Datei wird gerade gespeichert.',
-    tooOften: "Nicht gespeichert: zu viele Anfragen. In einer Minute noch einmal versuchen.",
+    tooOften: 'Nicht gespeichert: zu viele Anfragen. In einer Minute noch einmal versuchen.',
     taken: 'Nicht gespeichert: {{name}} gibt es schon. Diese Datei oder einen anderen Namen wählen.',
     because: 'Nicht gespeichert: {{why}}.',
   },
   why: {
     missing: 'diese Datei oder diesen Ordner gibt es nicht',
-    throughFile: "ein Teil des Pfads ist kein Ordner",
+    throughFile: 'ein Teil des Pfads ist kein Ordner',
     folder: 'es ist ein Ordner',
-    noFile: "es ist keine reguläre Datei",
+    noFile: 'es ist keine reguläre Datei',
     longName: 'der Name ist zu lang',
-    badName: "der Name ist ungültig",
-    forbidden: "Zugriff verweigert",
-    readOnly: "das Laufwerk ist schreibgeschützt",
+    badName: 'der Name ist ungültig',
+    forbidden: 'Zugriff verweigert',
+    readOnly: 'das Laufwerk ist schreibgeschützt',
     full: 'das Laufwerk ist voll',
-    tooLarge: "die Datei ist zu groß für das Laufwerk",
+    tooLarge: 'die Datei ist zu groß für das Laufwerk',
     inUse: 'ein anderes Programm hat die Datei geöffnet',
-    broken: "das Laufwerk meldet einen Fehler",
+    broken: 'das Laufwerk meldet einen Fehler',
     other: 'das System meldet {{code}}',
-    fault: "ein interner Fehler ist aufgetreten",
+    fault: 'ein interner Fehler ist aufgetreten',
   },
 };

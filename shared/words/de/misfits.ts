@@ -3,9 +3,9 @@ import type { misfits as english } from '../en/misfits.ts';
 
 export const misfits: Translation<typeof english> = {
   otherPrinter: 'nur für {{printer}}',
-  busy: "im Druck",
+  busy: 'im Druck',
   plate: 'Platte nicht geräumt',
-  maintenance: "Wartung",
+  maintenance: 'Wartung',
   retired: 'ausgemustert',
   nozzle: 'Düse {{wants}} verlangt, hat {{has}}',
   plateType: 'Platte {{wants}} verlangt, hat {{has}}',

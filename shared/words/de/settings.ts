@@ -3,12 +3,12 @@ import type { settings as english } from '../en/settings.ts';
 
 export const settings: Translation<typeof english> = {
   title: 'Einstellungen',
-  summary: "Diese Einstellungen gelten nur für diesen Computer.",
+  summary: 'Diese Einstellungen gelten nur für diesen Computer.',
   look: {
     title: 'Darstellung',
     theme: 'Farben',
     themeSays: 'Hell oder dunkel, oder wie im System.',
-    system: "Systemstandard",
+    system: 'Systemstandard',
     light: 'Hell',
     dark: 'Dunkel',
     language: 'Sprache',
@@ -18,24 +18,23 @@ export const settings: Translation<typeof english> = {
     de: 'Deutsch',
   },
   people: {
-    title: "Personen",
+    title: 'Personen',
     says: 'Namen, die an diesem Computer benutzt wurden; im Verlauf bleiben sie stehen.',
-    nobody:
-      "Noch keine Personen. Über „Person wählen“ lässt sich ein Name hinzufügen.",
+    nobody: 'Noch keine Personen. Über „Person wählen“ lässt sich ein Name hinzufügen.',
     picked: 'arbeitet gerade hier',
     remove: '{{name}} entfernen',
     removed: '{{name}} wird hier nicht mehr angeboten.',
   },
   notices: {
     title: 'Mitteilungen',
-    says: "Erscheinen, wenn PrintRaft im Hintergrund läuft.",
+    says: 'Erscheinen, wenn PrintRaft im Hintergrund läuft.',
     finished: 'Fertige Drucke',
     finishedSays: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
     low: 'Knappe Spulen',
     lowSays: 'Wenn auf einer Spule nur noch wenig ist.',
-    asks: "Beitrittsanfragen",
+    asks: 'Beitrittsanfragen',
     asksSays: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
-    majority: "Schreibschutz",
+    majority: 'Schreibschutz',
     majoritySays:
       'Wenn nichts geändert werden kann, weil zu wenige Arbeitsplätze laufen, und wenn es wieder geht.',
     summary: 'Zusammenfassungen',
@@ -56,12 +55,12 @@ export const settings: Translation<typeof english> = {
     version: 'Version',
     buildIs: 'Build {{build}}',
     versionIs: '{{version}} (Build {{build}})',
-    records: "Datenordner",
+    records: 'Datenordner',
     diagnosis: 'Diagnose',
     diagnosisSays:
-      "Version, Zustand und die letzten Protokollzeilen zur Fehlersuche. Schlüssel, Einladungen und Adressen sind nicht enthalten.",
+      'Version, Zustand und die letzten Protokollzeilen zur Fehlersuche. Schlüssel, Einladungen und Adressen sind nicht enthalten.',
     copy: 'Diagnose kopieren',
-    copied: "In die Zwischenablage kopiert.",
+    copied: 'In die Zwischenablage kopiert.',
     logs: 'Protokoll',
     logsSays:
       'Was PrintRaft zuletzt gemeldet hat: bis zu 5 MB in einem Ordner, ohne Schlüssel und Einladungen.',
@@ -77,6 +76,6 @@ export const settings: Translation<typeof english> = {
     copy: 'Es wurde nichts kopiert: {{why}}.',
     open: 'Der Ordner ließ sich nicht öffnen: {{why}}.',
     unreached: 'Nicht ausgeführt: Die App antwortet nicht.',
-    tooOften: "Zu viele Anfragen. In einer Minute noch einmal versuchen.",
+    tooOften: 'Zu viele Anfragen. In einer Minute noch einmal versuchen.',
   },
 };

@@ -2,21 +2,22 @@ export const troubles = {
   full: 'Die Festplatte, auf der der Datenordner {{directory}} liegt, ist voll.',
   notWritable: 'In den Datenordner {{directory}} lässt sich nicht schreiben.',
   fileInPlace: 'Der Datenordner {{directory}} ist nicht zu gebrauchen: an seiner Stelle liegt eine Datei.',
-  failed: "Der Zugriff auf den Datenordner {{directory}} ist fehlgeschlagen (Meldung des Systems: {{detail}}).",
+  failed:
+    'Der Zugriff auf den Datenordner {{directory}} ist fehlgeschlagen (Meldung des Systems: {{detail}}).',
   locked: 'Der Datenordner {{directory}} ist in Gebrauch durch den Prozess {{pid}}.',
   unrepaired: 'Der Datenordner {{directory}} ist beschädigt und ließ sich nicht reparieren.',
   closed: 'Der Datenordner {{directory}} ist geschlossen.',
   unused: 'Der Datenordner {{directory}} wird nicht mehr benutzt: ein früheres Schreiben schlug fehl.',
   voteLost:
-    "Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Arbeitsplatz muss mit neuer Kennung wieder beitreten.",
+    'Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Arbeitsplatz muss mit neuer Kennung wieder beitreten.',
   logNotKept:
     'Die Log-Datei {{path}} ließ sich nicht öffnen: die Festplatte behält nicht, was geschrieben wird.',
-  noStartTime: "Die Startzeit dieses Prozesses ließ sich nicht ermitteln.",
+  noStartTime: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
   logDamaged: 'Die Log-Datei {{path}} {{what}} (Byte {{offset}}).',
   snapshotDamaged: 'Die Datendatei {{path}} {{what}}.',
   entriesMissing: 'In {{directory}} fehlen Einträge hinter der neuesten Datendatei.',
-  foundLies: "{{what}}. Die beschädigten Dateien liegen in {{directory}}.",
-  hereLies: "{{what}}. Die bisherigen Daten liegen in {{directory}}.",
+  foundLies: '{{what}}. Die beschädigten Dateien liegen in {{directory}}.',
+  hereLies: '{{what}}. Die bisherigen Daten liegen in {{directory}}.',
   empty: 'ist leer',
   badLine: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
   doesNotFollow: 'folgt nicht auf das, was davor liegt',
@@ -26,7 +27,7 @@ export const troubles = {
   incomplete: 'ist unvollständig',
   badChecksum: 'passt nicht zur eigenen Prüfsumme',
   badFirstLine: 'hat eine beschädigte erste Zeile',
-  otherName: "passt nicht zu ihrem Dateinamen",
+  otherName: 'passt nicht zu ihrem Dateinamen',
   endlessLine: 'hat eine Zeile ohne Ende',
   differed: 'Die Daten hier wichen von denen der anderen Arbeitsplätze ab und werden von ihnen neu geholt.',
   diverged: 'Die Daten auf diesem Arbeitsplatz wichen von denen der anderen ab.',
@@ -47,7 +48,7 @@ export const troubles = {
   earlierShop:
     '{{path}} stammt von einem früheren PrintRaft, dessen Werkstätten noch keine Schlüssel hatten: die Werkstatt in einem anderen Ordner neu gründen (die Demo mit --fresh).',
   recordsWithoutShop:
-    "{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.",
+    '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsGone:
     'Die Daten in {{directory}} sind weg: dieser Arbeitsplatz muss der Werkstatt neu beitreten, als neuer.',
   recordsOfAnother:
@@ -62,9 +63,9 @@ export const troubles = {
   identityNotOwn: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
   secretUnreadable: '{{path}} lässt sich nicht lesen oder nicht vor anderen verbergen.',
   secretUnwritable: '{{path}} lässt sich nicht schreiben oder nicht vor anderen verbergen.',
-  devicesUnreadable: "Die Geräteliste {{path}} lässt sich nicht lesen.",
+  devicesUnreadable: 'Die Geräteliste {{path}} lässt sich nicht lesen.',
   devicesDamaged:
-    "Die Geräteliste {{path}} ist beschädigt: aus einer Sicherung wiederherstellen, oder löschen und die Geräte neu hinzufügen.",
+    'Die Geräteliste {{path}} ist beschädigt: aus einer Sicherung wiederherstellen, oder löschen und die Geräte neu hinzufügen.',
   devicesUnwritable: '{{path}} lässt sich nicht schreiben, deshalb wurde nichts geändert.',
   certificateNotKept: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
   keyFileMissing: 'Es gibt keine Schlüsseldatei {{path}}.',
@@ -74,7 +75,7 @@ export const troubles = {
     'Die Schlüsseldatei {{path}} stammt von einem neueren PrintRaft: erst dieses hier aktualisieren.',
   keyFileDamaged: 'Die Schlüsseldatei {{path}} ist beschädigt: neu kopieren oder eine neue machen lassen.',
   keyFileUnreadable: 'Die Schlüsseldatei {{path}} lässt sich nicht lesen: {{why}}.',
-  forbidden: "Zugriff verweigert",
+  forbidden: 'Zugriff verweigert',
   isFolder: 'es ist ein Ordner',
   holdsShop:
     '{{directory}} enthält schon die Werkstatt „{{shop}}“: --found weglassen, um mit ihr fortzufahren, oder für eine neue Werkstatt ein anderes --data wählen.',
@@ -85,11 +86,11 @@ export const troubles = {
   starting: 'PrintRaft startet noch.',
   notFounded: 'Eine Werkstatt ließ sich nicht gründen.',
   portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
-  cannotAnswer: "Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.",
+  cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.',
   notLoopback:
-    "Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.",
+    'Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.',
   samePort:
-    "Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.",
+    'Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.',
   noPort: 'Ab {{port}} ist kein Port frei.',
   chooseAnother: '{{what}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
   cannotListen: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{why}}.',

@@ -2,12 +2,12 @@
 export const kinds = {
   /** At the beginning of a sentence. */
   the: {
-    filament: "Filament",
-    spool: "Spool",
-    printer: "Printer",
-    job: "Job",
-    print: "Print",
-    activity: "Entry",
+    filament: 'Filament',
+    spool: 'Spool',
+    printer: 'Printer',
+    job: 'Job',
+    print: 'Print',
+    activity: 'Entry',
   },
   /** After *there is*. */
   a: {
@@ -28,8 +28,8 @@ export const kinds = {
     activity: 'no entry',
   },
   /** After *asks for*. */
-  another: { printer: "a different printer", spool: "a different spool" },
+  another: { printer: 'a different printer', spool: 'a different spool' },
   /** After *say*. */
   which: { printer: 'which printer', spool: 'which spool', print: 'which print' },
-  status: { Queued: "queued", Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
+  status: { Queued: 'queued', Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
 } as const;
