@@ -18,6 +18,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'key-applied-twice',
+    foundAt: 3,
     rule: 'the same Idempotency-Key gets the first answer, on whichever workstation',
     file: 'replica/keys.ts',
     find: '    if (first !== undefined) {',
@@ -25,6 +26,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'keys-not-in-snapshots',
+    foundAt: 4,
     rule: 'a snapshot holds what makes retries safe',
     file: 'replica/keys.ts',
     find: '    return [...this.#records.values()];',

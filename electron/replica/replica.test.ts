@@ -187,6 +187,7 @@ describe('a node', () => {
     expect(core.firstIndex).toBeGreaterThan(snapshotIndex - 1_001);
     expect(shop.node(leader).storage.dropped).toBe(snapshotIndex);
     await shop.start(away!);
+    await shop.until('the snapshot is installed', () => shop.node(away!).resets > 0);
     await shop.ready();
     expect(shop.node(away!).resets).toBe(1);
     expect(await shop.settled(shop.node(away!).running.submit(addPrinter('back')))).toMatchObject({
