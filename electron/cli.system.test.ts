@@ -92,9 +92,9 @@ describe('against a three-node shop', () => {
 
     const path = join(await emptyPlace(), 'new.csv');
     await writeFile(path, 'ID,Material,Colour\n,PLA,Rust\n');
-    const first = await cli(1, 'import --key import-once', path);
-    expect(first.code).toBe(0);
-    expect(await cli(3, 'import --key import-once', path)).toEqual(first);
+    const first = await cli(1, 'import --kind filament --key import-once', path);
+    expect(first).toMatchObject({ code: 0, stderr: '' });
+    expect(await cli(3, 'import --kind filament --key import-once', path)).toEqual(first);
     expect((await cli(2, 'export filament')).stdout.match(/Rust/g)).toHaveLength(1);
   });
 
@@ -159,15 +159,15 @@ describe('cluster failures', () => {
         for (const number of others) shop.signal(number, signal);
       };
       signalOthers('SIGSTOP');
-      const entry = printraft(
+      const result = runCli(
         addressOf(leader),
         `printers add --json --id ${id} --company a --model b`.split(' '),
       );
       const onDisk = until('the write on the disk of the leader', () => isOnDiskOf(leader, id), 30_000);
-      const end = await Promise.race([onDisk, resultOf(entry)]);
+      const end = await Promise.race([onDisk, result]);
       if (end === true) await shop.kill(leader);
       signalOthers('SIGCONT');
-      if (end === true) return { leader, others, entry };
+      if (end === true) return { leader, others, result };
       // On a slow machine the leader can step down before the write arrives. Try again.
       onDisk.catch(() => undefined);
       expect(end.code).toBe(3);
@@ -175,18 +175,18 @@ describe('cluster failures', () => {
   }
 
   it('applies a write once if the workstation crashes and restarts', async () => {
-    const { leader, entry } = await killDuringWrite('Back');
+    const { leader, result } = await killDuringWrite('Back');
     await shop.start(leader);
-    expect(await resultOf(entry)).toMatchObject({ code: 0, stderr: '' });
-    expect(JSON.parse(entry.stdout)).toEqual({ success: true });
+    expect(await result).toMatchObject({ code: 0, stderr: '' });
+    expect(JSON.parse((await result).stdout)).toEqual({ success: true });
     for (const number of shop.numbers) expect(await countPrinters(number, 'Back')).toBe(1);
   });
 
   it('reports an unknown outcome and a retry key if the workstation stays down', async () => {
-    const { leader, others, entry } = await killDuringWrite('Away');
-    const { code } = await resultOf(entry);
+    const { leader, others, result } = await killDuringWrite('Away');
+    const { code } = await result;
     expect(code).toBe(4);
-    const document = JSON.parse(entry.stdout) as { reason: string; idempotency_key: string };
+    const document = JSON.parse((await result).stdout) as { reason: string; idempotency_key: string };
     expect(document.reason).toBe('unknown');
     await shop.untilLed();
     const again = `printers add --id Away --company a --model b --key ${document.idempotency_key}`;
@@ -200,12 +200,9 @@ describe('cluster failures', () => {
     const leader = await shop.untilLed();
     const [other] = shop.numbers.filter((number) => number !== leader);
     shop.signal(leader, 'SIGSTOP');
-    const entry = printraft(
-      addressOf(other!),
-      'printers add --id Forwarded --company a --model b'.split(' '),
-    );
+    const result = runCli(addressOf(other!), 'printers add --id Forwarded --company a --model b'.split(' '));
     await shop.kill(leader);
-    expect(await resultOf(entry)).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
+    expect(await result).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
     await shop.start(leader);
     await shop.untilLed();
     for (const number of shop.numbers) expect(await countPrinters(number, 'Forwarded')).toBe(1);

@@ -44,9 +44,9 @@ const DEFAULT_HTTP = '127.0.0.1:5100';
 const HELP_FOOTER = `
 Exit codes:
   0  success
-  1  rejected by the api
+  1  rejected by the shop
   2  invalid command line; nothing was sent
-  3  workstation unreachable or api read-only; nothing was changed
+  3  workstation unreachable or shop read-only; nothing was changed
   4  outcome unknown; the error message explains how to check or retry
 
 In scripts, use: npm run --silent printraft -- <command> --json`;
