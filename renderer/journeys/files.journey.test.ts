@@ -56,7 +56,7 @@ describe('a table', () => {
     expect(await dialog.getByLabel('File type').inputValue()).toBe('printers');
     expect(await printerOf(page, 'V-24').count()).toBe(0);
     await button(dialog, 'Import all').click();
-    await says(dialog, /Imported: 1 printer added, 1 printer changed\./);
+    await says(dialog, /Imported: 1 printer added, 1 printer updated\./);
     await button(dialog, 'Done').click();
     await gone(dialog);
     await says(printerOf(page, 'MK4S-1'), /In the corner/);
@@ -90,7 +90,7 @@ describe('a table', () => {
     await dialog.getByLabel('File type').selectOption('printers');
     await says(dialog, /1 printer will be updated\./);
     await button(dialog, 'Import all').click();
-    await says(dialog, /1 printer changed/);
+    await says(dialog, /1 printer updated/);
   });
 });
 
@@ -101,7 +101,7 @@ describe('what cannot be brought in', () => {
     ['a workbook', 'book.xlsx', Buffer.from([0x50, 0x4b, 3, 4]), /Save the sheet as CSV/],
     ['a letter', 'letter.txt', 'Dear Ada,\nhow are you?\n', /No known columns/],
     ['half a file', 'half.json', '{"spools":[{', /damaged/],
-    ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /At most 4 MB/],
+    ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /the limit is 4 MB/],
     ['too many rows', 'rows.csv', `Maker,Model\n${'Prusa,MK4S\n'.repeat(1_001)}`, /parts of 1000 rows/],
   ])('is told for %s', async (_what, name, content, why) => {
     const page = await journey().consoles.open(1);
@@ -241,7 +241,7 @@ it('an export of everything comes in, part by part, however long its history is'
   const text = [...exportShop(lost)].join('').replace('"activity":[', `$&\n${past},`);
   const dialog = await openImport(await journey().consoles.open(1));
   await give(dialog, 'printraft.json', text);
-  await says(dialog, /996 records will be added\. 105 more follow/, /activity are not imported/);
+  await says(dialog, /996 records will be added\. 105 more records/, /activity are not imported/);
   await button(dialog, 'Import this part').click();
   await says(dialog, /105 records will be added, 996 records are unchanged\./);
   await button(dialog, 'Import all').click();
