@@ -47,7 +47,7 @@ it('who cannot get into a shop yet finds the version, the diagnosis and their la
   await inMain(app, choose('about'));
   const about = dialogOf(page, 'About PrintRaft');
   await button(about, 'Copy diagnostics').click();
-  await about.getByText('Copied.').waitFor();
+  await about.getByText('Copied to clipboard.').waitFor();
   expect(await inMain(app, `require('electron').clipboard.readText()`)).toContain('joining: idle');
   await button(about, 'Close').click();
 

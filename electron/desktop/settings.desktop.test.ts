@@ -130,7 +130,7 @@ it('the diagnosis is on the clipboard, without addresses and keys', async () => 
   await page.getByText(data, { exact: true }).waitFor();
   await page.getByRole('link', { name: /Single workstation/ }).waitFor();
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText('Copied to clipboard.').waitFor();
   const text = String(await inMain(app, `require('electron').clipboard.readText()`));
   expect(text).toMatch(/^PrintRaft \d+\.\d+\.\d+, build /);
   expect(text).toContain('Health: alone; 1 of 1 workstations reachable');

@@ -149,7 +149,7 @@ const FORMS: {
     open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', 'Weigh spool S-2'),
     ...{
       refused: { grossMg: '100' },
-      why: /S-2 weighs 187 when empty\. The gross weight cannot be lower\.5 g/,
+      why: /S-2 weighs 187\.5 g when empty/,
     },
   },
   'spool.move': {

@@ -74,7 +74,7 @@ it('the board finds it too, and what it has no column for', async () => {
     .getByRole('table', { name: 'Cancelled jobs' })
     .getByRole('row', { name: `Job J-${RECENT_JOBS + OLDER - 1}`, exact: true })
     .waitFor();
-  await says(page.getByRole('region', { name: 'Queued' }), /Nothing/);
+  await says(page.getByRole('region', { name: 'Queued' }), /No matches/);
   await search(page).fill('');
   await button(page, 'Table').click();
   await button(page, 'Show older').waitFor();
