@@ -68,7 +68,7 @@ it('a clock that is set back an hour while the page is open changes nothing but 
 
   // Half an hour into the print, by the clock; then an hour back, in front of its start.
   await setClock(page, HOUR_MS / 2);
-  await says(card, /2[45] % \(estimated\)/);
+  await says(card, /2[45]% \(estimated\)/);
   await setClock(page, -HOUR_MS / 2);
   await says(card, /\b0% \(estimated\)/);
   expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);

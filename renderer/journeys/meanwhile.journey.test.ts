@@ -106,7 +106,7 @@ describe('while a form is open', () => {
     const dialog = await editJob('J-edit');
     await fill(dialog, { Copies: '5' });
     await elsewhere({ type: 'job.finish', id: 'J-edit' }, { type: 'job.edit', id: 'J-edit', note: 'theirs' });
-    await says(dialog, 'meanwhile: theirs');
+    await says(dialog, 'changed this to: theirs');
     await sendButton(dialog).click();
     await says(dialog.getByRole('alert'), 'J-edit');
     expect(await fieldOf(dialog, 'Copies').inputValue()).toBe('5');
