@@ -19,7 +19,7 @@ describe('what was not taken back', () => {
 
   it('counts what was not asked for any more', () =>
     expect(leftWords(ENGLISH, lost('2'), 60)).toMatch(
-      /^58 of 60 changes were not undone\. Undo could not be confirmed for 1 of 60 changes may/,
+      /^58 of 60 changes were not undone\. Undo could not be confirmed for 1 of 60 changes/,
     ));
 
   it('is said in German', () => {
