@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { seal, unseal } from './checksum.ts';
 import { readMark, writeMark } from './damage.ts';
-import { toLine } from './document.ts';
+import { toDocument, toLine } from './document.ts';
 import { NewerFormatError, StorageError, VoteLostError } from './errors.ts';
 import { inspect } from './inspect.ts';
 import { openStorage } from './open.ts';
@@ -296,7 +296,7 @@ describe('files of a newer program', () => {
     [
       'a log line',
       async (directory) => {
-        const fields = unseal(toLine(4, hard(1, 'a'), 4, 0, '[]').toString());
+        const fields = unseal(toLine(toDocument(4, hard(1, 'a'), 4, [])));
         const [file] = await segments(directory);
         const line = JSON.stringify(seal({ ...fields, v: 2, extra: 'unknown' }));
         await writeFile(file!, `${line}\n`, { flag: 'a' });

@@ -9,7 +9,7 @@ import { Coded } from '../../shared/contract/coded.ts';
 import { trouble, troubleSaid, type TroubleSaid, type Trouble } from '../../shared/contract/troubles.ts';
 import type { Entry, HardState, Index } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
-import { padded, toLine } from './document.ts';
+import { padded, toDocument, toLine } from './document.ts';
 import { NewerFormatError } from './errors.ts';
 import {
   fsyncDirectory,
@@ -105,11 +105,11 @@ export async function repair(directory: string, found: Found): Promise<void> {
 
   // Nothing may stand incomplete before the line that is added now.
   if (scan.damage === null) await tidyLog(places.log, scan);
-  const line = toLine(number, hardState, found.lastIndex + 1, 0, '[]', {
+  const document = toDocument(number, hardState, found.lastIndex + 1, [], {
     reset: found.lastIndex === (snapshots.newest?.meta.index ?? 0),
     ...(scan.lastWrite === null ? {} : { previous: scan.lastWrite }),
   });
-  await writeAtomically(segmentPath(places.log, number), line);
+  await writeAtomically(segmentPath(places.log, number), toLine(document));
 
   const { damage } = scan;
   if (damage !== null) {

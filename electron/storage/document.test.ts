@@ -4,10 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
-import { escapeLineEnds, readLine, snapshotMeta, toLine, toLines } from './document.ts';
+import { readLine, snapshotMeta, toDocument, toDocuments, toLine } from './document.ts';
 
-const line = (entries: unknown) =>
-  toLine(1, hardState, 1, 1, JSON.stringify(JSON.stringify([entries])).slice(1, -1)).toString();
+const line = (entries: unknown) => toLine(toDocument(1, hardState, 1, [JSON.stringify(entries)]));
 const hardState = { term: 3, vote: 'b', commit: 1 };
 const configuration = { voters: ['a', 'b'], outgoing: ['a'], learners: ['c'] };
 const entry = { index: 1, term: 3, payload: { kind: 'configuration', configuration, data: 'x' } };
@@ -29,13 +28,13 @@ describe('a configuration', () => {
 
 describe('that others vote', () => {
   it.each([hardState, { ...hardState, othersVote: true as const }])('is kept: %o', (written) => {
-    const text = toLine(1, written, 1, 0, '[]').toString();
+    const text = toLine(toDocument(1, written, 1, []));
     expect(readLine(text)).toMatchObject({ hardState: written });
     expect((readLine(text) as { hardState: object }).hardState).toEqual(written);
   });
 
   it('is true or absent: anything else is damage', () => {
-    const fields = unseal(toLine(1, hardState, 1, 0, '[]').toString());
+    const fields = unseal(toLine(toDocument(1, hardState, 1, [])));
     expect(readLine(JSON.stringify(seal({ ...fields })))).not.toBe('damaged');
     expect(readLine(JSON.stringify(seal({ ...fields, others: false })))).toBe('damaged');
   });
@@ -60,8 +59,10 @@ describe('the lines of an append', () => {
           ...{ _id: '0000000000000005', firstIndex: 7, n: entries.length, term: 3, vote, commit: 1 },
           ...{ es: JSON.stringify(entries), v: 1, reset: true },
         });
-        const lines = [...toLines({ hardState: { ...hardState, vote }, firstIndex: 7, entries }, 5, true)];
-        expect(lines).toEqual([Buffer.from(`${escapeLineEnds(JSON.stringify(document))}\n`)]);
+        const documents = [
+          ...toDocuments({ hardState: { ...hardState, vote }, firstIndex: 7, entries }, 5, true),
+        ];
+        expect(documents).toEqual([document]);
       }),
     );
   });
@@ -73,8 +74,8 @@ describe('the lines of an append', () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(long, payload)), (payloads) => {
         const entries = numbered(payloads);
-        const lines = [...toLines({ hardState, firstIndex: 7, entries }, 5, true)];
-        const read = lines.map((one) => readLine(one.toString()));
+        const lines = [...toDocuments({ hardState, firstIndex: 7, entries }, 5, true)].map(toLine);
+        const read = lines.map((one) => readLine(one));
         expect(read).toMatchObject(lines.map((_, n) => ({ number: 5 + n, reset: n === 0 })));
         expect(read.flatMap((write) => (typeof write === 'string' ? [] : write.entries))).toEqual(entries);
       }),

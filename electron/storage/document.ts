@@ -3,17 +3,15 @@
  * docs/architecture.md, "The log on disk". Entries lie in a string because NeDB refuses `.` and a
  * leading `$` in field names, and users choose names.
  */
-import { isAscii } from 'node:buffer';
 import { z } from 'zod';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
-import { sealedLine, unseal } from './checksum.ts';
-import { EntriesText } from './entries-text.ts';
+import { type Fields, seal, unseal } from './checksum.ts';
 import type { Append } from './types.ts';
 
 const LOG_FORMAT = 1;
 
-/** Of the entries in one document: Node writes what is longer in several calls. */
-const MAX_BYTES = 480 * 1024;
+/** Larger appends are split into several documents, so that serialising one does not block the event loop. */
+const MAX_DOCUMENT_CHARACTERS = 480 * 1024;
 
 const index = z.int().min(0);
 const node = z.string().min(1);
@@ -56,6 +54,9 @@ type Document = Readonly<z.infer<typeof fields>>;
 /** An entry, or that there is one which nobody asks for: a snapshot covers it and what follows it. */
 export type Held = Entry | 'covered';
 
+/** A document as stored in NeDB. */
+export type LogDocument = Document & Readonly<{ crc: string }>;
+
 /** What a line says. */
 export type Write = Readonly<{
   number: number;
@@ -85,45 +86,63 @@ export const escapeLineEnds = (json: string): string =>
 type Marks = Readonly<{ reset?: boolean; previous?: number }>;
 
 /**
- * One document as it stands in a segment file, with the end of its line.
- * @param entries their JSON as it stands within the quotation marks of `es`, `n` of them
+ * Builds the checksummed document for write `number`.
+ * @param entries the JSON of each entry
  */
-export function toLine(
+export function toDocument(
   number: number,
   { term, vote, commit, othersVote }: HardState,
   firstIndex: Index,
-  n: number,
-  entries: Uint8Array | string,
+  entries: readonly string[],
   { reset, previous }: Marks = {},
-): Buffer {
-  const others = othersVote === true ? '"others":true,' : '';
-  const state = `"term":${term},"vote":${JSON.stringify(vote)},"commit":${commit},${others}`;
-  const marks =
-    (reset === true ? ',"reset":true' : '') + (previous === undefined ? '' : `,"prev":${previous}`);
-  const line = sealedLine(
-    `{"_id":"${padded(number)}","firstIndex":${firstIndex},"n":${n},${state}"es":"`,
-    typeof entries === 'string' ? Buffer.from(entries) : entries,
-    `","v":${LOG_FORMAT}${marks}}`,
-  );
-  return isAscii(line) ? line : Buffer.from(escapeLineEnds(line.toString()));
+): LogDocument {
+  return seal<Document>({
+    _id: padded(number),
+    firstIndex,
+    n: entries.length,
+    term,
+    vote,
+    commit,
+    ...(othersVote === true ? { others: true } : {}),
+    es: `[${entries.join(',')}]`,
+    v: LOG_FORMAT,
+    ...(reset === true ? { reset } : {}),
+    ...(previous === undefined ? {} : { prev: previous }),
+  });
 }
 
-const entriesText = new EntriesText();
+/** The line that NeDB writes for a document, including the line break. */
+export const toLine = (document: LogDocument): string => `${escapeLineEnds(JSON.stringify(document))}\n`;
 
 /**
- * Lays one append into lines of documents that are numbered from `number` on. Each one extends the one
- * before it, so whatever prefix of them a crash leaves is a legal log.
+ * Splits an append into documents numbered from `number`. Each extends the previous one, so any prefix that
+ * survives a crash is a valid log.
  */
-export function* toLines(append: Append, number: number, reset: boolean): Generator<Buffer> {
-  const { hardState, firstIndex, entries } = append;
-  let done = 0;
+export function* toDocuments(append: Append, number: number, reset: boolean): Generator<LogDocument> {
+  let { firstIndex } = append;
   let next = number;
-  do {
-    const { count, bytes } = entriesText.of(entries.slice(done), MAX_BYTES);
-    yield toLine(next, hardState, firstIndex + done, count, bytes, { reset: reset && next === number });
+  for (const batch of serialiseInBatches(append.entries)) {
+    yield toDocument(next, append.hardState, firstIndex, batch, { reset: reset && next === number });
     next += 1;
-    done += count;
-  } while (done < entries.length);
+    firstIndex += batch.length;
+  }
+}
+
+/** Always yields at least one batch: an append without entries still stores the term and vote. */
+function* serialiseInBatches(entries: readonly Entry[]): Generator<readonly string[]> {
+  let batch: string[] = [];
+  let characters = 0;
+  for (const item of entries) {
+    const json = JSON.stringify(item);
+    if (batch.length > 0 && characters + json.length > MAX_DOCUMENT_CHARACTERS) {
+      yield batch;
+      batch = [];
+      characters = 0;
+    }
+    batch.push(json);
+    characters += json.length;
+  }
+  yield batch;
 }
 
 /**
@@ -135,7 +154,12 @@ export function readLine(line: string, covered: Index = 0): Write | 'newer' | 'd
   const sealed = unseal(line);
   if (sealed === null) return 'damaged';
   if (typeof sealed.v === 'number' && sealed.v > LOG_FORMAT) return 'newer';
-  const parsed = fields.safeParse(sealed);
+  return readDocument(sealed, covered);
+}
+
+/** Decodes a document whose checksum has been verified. `covered` is as for `readLine`. */
+export function readDocument(stored: Fields, covered: Index): Write | 'damaged' {
+  const parsed = fields.safeParse(stored);
   if (!parsed.success) return 'damaged';
   const document = parsed.data;
   const entries =

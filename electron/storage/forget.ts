@@ -3,7 +3,7 @@ import { type Trouble, trouble, troubleSaid } from '../../shared/contract/troubl
 import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeMark } from './damage.ts';
-import { toLine } from './document.ts';
+import { toDocument, toLine } from './document.ts';
 import { toStorageError } from './errors.ts';
 import { fsyncDirectory, layout, listDirectory, writeAtomically } from './files.ts';
 import { inspect } from './inspect.ts';
@@ -43,12 +43,12 @@ async function forget(directory: string, finding: Trouble): Promise<void> {
   const { scan } = found;
   if (scan.damage === null) await tidyLog(places.log, scan);
   const number = scan.highestNumber + 1;
-  const line = toLine(number, { ...found.hardState, commit: 0 }, 1, 0, '[]', {
+  const document = toDocument(number, { ...found.hardState, commit: 0 }, 1, [], {
     reset: true,
     ...(scan.lastWrite === null ? {} : { previous: scan.lastWrite }),
   });
   const begun = segmentPath(places.log, number);
-  await writeAtomically(begun, line);
+  await writeAtomically(begun, toLine(document));
 
   await rm(places.diverged, { recursive: true, force: true });
   await mkdir(places.diverged);

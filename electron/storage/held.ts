@@ -6,14 +6,13 @@ const HELD = ['EPERM', 'EBUSY', 'EACCES'];
 const ATTEMPTS = 10;
 
 /** Does `replace`; on Windows again, for about a second, while its file is held. Rejects as the last attempt did. */
-export async function retryWhileHeld(
-  replace: () => Promise<void>,
+export async function retryWhileHeld<T>(
+  replace: () => Promise<T>,
   platform: NodeJS.Platform = process.platform,
-): Promise<void> {
+): Promise<T> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      await replace();
-      return;
+      return await replace();
     } catch (error) {
       const isHeld = platform === 'win32' && HELD.includes(errorCode(error));
       if (!isHeld || attempt === ATTEMPTS) throw error;

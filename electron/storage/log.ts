@@ -1,13 +1,14 @@
 /** The log's segments: appends to the newest, begins another when it is full, drops the oldest. */
-import type { Index, SnapshotMeta } from '../raft/types.ts';
-import { toLines } from './document.ts';
+import { trouble } from '../../shared/contract/troubles.ts';
+import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
+import { readDocument, toDocuments, toLine } from './document.ts';
 import { StorageError } from './errors.ts';
 import { fsyncDirectory, removeFile } from './files.ts';
 import { dirname } from 'node:path';
 import type { SegmentInfo } from './log-scan.ts';
 import { segmentPath } from './log-scan.ts';
-import { startsAfresh } from './replay.ts';
-import { Segment } from './segment.ts';
+import { afterSnapshot, replay, type Replayed, startsAfresh } from './replay.ts';
+import { readSegment, Segment } from './segment.ts';
 import type { Append } from './types.ts';
 
 export type LogState = Readonly<{
@@ -65,7 +66,13 @@ export class Log {
       throw new StorageError(`The entries to append from ${firstIndex} on are not in sequence.`);
     }
     const current = await this.#current();
-    await this.#open.append(this.#counted(current, toLines(append, this.#lastWrite + 1, reset)));
+    // Each document is synced before the next is written, so a power failure can only tear the last line.
+    for (const document of toDocuments(append, this.#lastWrite + 1, reset)) {
+      await this.#open.append(document);
+      current.documents += 1;
+      current.bytes += Buffer.byteLength(toLine(document));
+      this.#lastWrite += 1;
+    }
     current.maxIndex = Math.max(current.maxIndex, firstIndex - 1 + entries.length);
     this.#lastIndex = firstIndex - 1 + entries.length;
     if (reset) this.#superseded = false;
@@ -101,16 +108,29 @@ export class Log {
     this.#segments.push(segment);
     return segment;
   }
+}
 
-  /** The same lines, one document each, which counts once it is written. */
-  *#counted(segment: SegmentInfo, lines: Iterable<Buffer>): Generator<Buffer> {
-    for (const line of lines) {
-      yield line;
-      segment.documents += 1;
-      segment.bytes += line.length;
-      this.#lastWrite += 1;
+/**
+ * Loads the entries that follow the snapshot through NeDB. The segments must have passed the integrity scan.
+ * @throws StorageError if NeDB does not return the documents that the scan found
+ */
+export async function loadEntries(
+  { segments, superseded }: LogState,
+  snapshot: SnapshotMeta | null,
+): Promise<readonly Entry[]> {
+  const covered = snapshot?.index ?? 0;
+  const first = segments.findIndex(({ maxIndex }) => maxIndex > covered);
+  if (superseded || first === -1) return [];
+  const log: Replayed = { base: null, entries: [] };
+  for (const { path, documents } of segments.slice(first)) {
+    let replayed = 0;
+    for (const document of await readSegment(path)) {
+      const write = readDocument(document, covered);
+      if (write !== 'damaged' && replay(log, write)) replayed += 1;
     }
+    if (replayed !== documents) throw new StorageError(trouble('logNotKept', { path }));
   }
+  return afterSnapshot(log, snapshot).entries;
 }
 
 const emptySegment = (directory: string, firstWrite: number): SegmentInfo => ({

@@ -4,7 +4,7 @@ import { repair, type Found } from './damage.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
 import { layout, makeDirectory } from './files.ts';
 import { inspect } from './inspect.ts';
-import { Log } from './log.ts';
+import { loadEntries, Log } from './log.ts';
 import type { FreeBytes } from './reserve.ts';
 import { freeBytes, keepReserve, releaseReserve } from './reserve.ts';
 import { Snapshots, tidySnapshots } from './snapshots.ts';
@@ -71,11 +71,12 @@ async function start(
   const { newest } = found.snapshots;
   const snapshot = newest?.meta ?? null;
   await tidySnapshots(places.snapshots, snapshot);
-  const { scan, hardState, entries, lastIndex, superseded, marked } = found;
+  const { scan, hardState, lastIndex, superseded, marked } = found;
   // Empty files carry no write; one of the right name is made anew.
   const segments = scan.segments.filter(({ documents }) => documents > 0);
-  const lastWrite = scan.lastWrite ?? 0;
-  const log = await Log.open(places.log, segmentBytes, { segments, lastIndex, lastWrite, superseded });
+  const state = { segments, lastIndex, lastWrite: scan.lastWrite ?? 0, superseded };
+  const entries = await loadEntries(state, snapshot);
+  const log = await Log.open(places.log, segmentBytes, state);
   const snapshots = new Snapshots(directory, newest, free, () => log.supersede());
   const opened = { hardState, snapshot, entries, damaged: marked !== null, findings: marked ?? [] };
   return new Store(directory, opened, log, snapshots);

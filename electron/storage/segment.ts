@@ -1,61 +1,48 @@
 /**
- * The segment that is being appended to: a datafile of NeDB's, and the handle that lines are added to and synced by.
- *
- * NeDB creates the file, and reads and lays out anew what it is to go on with. It is not asked to append: its `insert`
- * opens, writes and closes the file for every document, keeps a copy of each in memory, and never syncs, and it takes no
- * other way of writing. Its datafile is documented, though (README, *Persistence*): one document a line, the newest at
- * the end. `segment.test.ts` holds that NeDB would write the same bytes and reads these.
+ * A log segment is a NeDB datastore. Only give NeDB a file that has passed the integrity scan (`log-scan.ts`):
+ * it has no checksums, and cannot tell a torn last line from corruption.
  */
-import { trouble } from '../../shared/contract/troubles.ts';
-import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import Datastore from 'nedb-promises';
-import { escapeLineEnds } from './document.ts';
+import { trouble } from '../../shared/contract/troubles.ts';
+import { escapeLineEnds, type LogDocument } from './document.ts';
 import { errorCode, StorageError } from './errors.ts';
-import { retryWhileHeld } from './held.ts';
 import { fsyncDirectory } from './files.ts';
+import { retryWhileHeld } from './held.ts';
 
-/**
- * Whether each write is to be on disk when it ends (`O_DSYNC`), instead of being followed by an fdatasync. That is the same to
- * the disk, and one request to the system less, which another thread has to be woken for. Only Linux has it: on macOS such a
- * write leaves the disk's own cache alone.
- */
-export const WRITES_SYNC = process.platform === 'linux';
-const { O_APPEND, O_CREAT, O_WRONLY, O_DSYNC } = constants;
-const TO_APPEND = WRITES_SYNC ? O_APPEND | O_CREAT | O_WRONLY | O_DSYNC : 'a';
-
+/** The segment being appended to. NeDB never syncs an insert, so this holds its own file handle for fdatasync. */
 export class Segment {
+  readonly #store: Datastore<LogDocument>;
   readonly #handle: FileHandle;
 
-  private constructor(handle: FileHandle) {
+  private constructor(store: Datastore<LogDocument>, handle: FileHandle) {
+    this.#store = store;
     this.#handle = handle;
   }
 
-  /**
-   * Creates a segment file, or goes on with one that has been scanned: NeDB rewrites what it loads.
-   * The handle is opened afterwards, since loading replaces the file.
-   */
+  /** Creates a segment or reopens an existing one, which NeDB rewrites atomically. */
   static async open(path: string): Promise<Segment> {
-    await load(path);
-    const handle = await open(path, TO_APPEND);
+    const store = await loadForAppending(path);
+    // Opened after loading, which replaces the inode. Windows needs write access to flush a file.
+    const handle = await open(path, 'r+');
     try {
       await fsyncDirectory(dirname(path));
     } catch (cause) {
       await handle.close();
       throw cause;
     }
-    return new Segment(handle);
+    return new Segment(store, handle);
   }
 
   /**
-   * Adds lines, each with its end. Resolves when all of them are on disk. There is one but for who catches up: hundreds of
-   * kilobytes each, which may well be synced one by one.
+   * Resolves once the document is durable. After a failure the segment must not be used again: NeDB would
+   * append the next document to the torn line.
    */
-  async append(lines: Iterable<Uint8Array>): Promise<void> {
-    for (const line of lines) await this.#handle.writeFile(line);
-    if (!WRITES_SYNC) await this.#handle.datasync();
+  async append(document: LogDocument): Promise<void> {
+    await this.#store.insert(document);
+    await this.#handle.datasync();
   }
 
   async close(): Promise<void> {
@@ -63,25 +50,36 @@ export class Segment {
   }
 }
 
-/** Where a sync fails NeDB stumbles over its own report of that, and the system's answer is lost. */
-function toLoadError(path: string, cause: unknown): unknown {
-  if (errorCode(cause) !== '') return cause;
-  return new StorageError(trouble('logNotKept', { path }), { cause });
+/** Returns a segment's documents in write order, without modifying the file. */
+export async function readSegment(path: string): Promise<readonly LogDocument[]> {
+  const store = createDatastore(path);
+  // NeDB compacts every file it loads and has no option to skip that. A log has nothing to compact, and the
+  // rewrite would keep a node from starting on a full disk.
+  Object.assign(store.persistence, { persistCachedDatabaseAsync: () => Promise.resolve() });
+  return await store.find({}).sort({ _id: 1 });
 }
 
-/** Loading renames over the file. */
-async function load(path: string): Promise<void> {
-  const loadAnew = () =>
-    Datastore.create({
-      filename: path,
-      // Not one bad line is tolerated: the scan before this found none.
-      corruptAlertThreshold: 0,
-      afterSerialization: escapeLineEnds,
-      beforeDeserialization: (line) => line,
-    }).load();
+function createDatastore(path: string): Datastore<LogDocument> {
+  return Datastore.create({
+    filename: path,
+    // By default NeDB silently drops up to 10% of the lines if it cannot parse them.
+    corruptAlertThreshold: 0,
+    afterSerialization: escapeLineEnds,
+    beforeDeserialization: (line) => line,
+  }) as Datastore<LogDocument>;
+}
+
+async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {
   try {
-    await retryWhileHeld(loadAnew);
-  } catch (error) {
-    throw toLoadError(path, error);
+    return await retryWhileHeld(async () => {
+      // A datastore caches a failed load, so each attempt needs a new one.
+      const store = createDatastore(path);
+      await store.load();
+      return store;
+    });
+  } catch (cause) {
+    if (errorCode(cause) !== '') throw cause;
+    // When a sync fails, NeDB throws an error without the system's error code.
+    throw new StorageError(trouble('logNotKept', { path }), { cause });
   }
 }

@@ -1,7 +1,7 @@
 /**
  * A disk that is slow to sync: `node --import ./slow-sync.mjs …` with PRINTRAFT_SYNC_MS=<ms>. Each fsync and fdatasync
- * that does not hold the event loop takes that much longer, one after the other, as on one disk; so does each write that
- * syncs itself (O_DSYNC). With PRINTRAFT_SYNC_PIPE=<path> they hang while a named pipe is there, and hold a thread of the
+ * that does not hold the event loop takes that much longer, one after the other, as on one disk.
+ * With PRINTRAFT_SYNC_PIPE=<path> they hang while a named pipe is there, and hold a thread of the
  * pool as a disk does that does not answer (`hanging-disk.ts`).
  */
 import fs from 'node:fs';
@@ -32,17 +32,5 @@ async function slowDown() {
       await original.call(this);
     };
   }
-  const { open } = fs.promises;
-  const writeSync = new WeakSet();
-  fs.promises.open = async (path, flags, mode) => {
-    const handle = await open(path, flags, mode);
-    if (typeof flags === 'number' && (flags & (fs.constants.O_DSYNC ?? 0)) !== 0) writeSync.add(handle);
-    return handle;
-  };
-  const { writeFile } = prototype;
-  prototype.writeFile = async function (...given) {
-    if (writeSync.has(this)) await delayed();
-    await writeFile.apply(this, given);
-  };
   syncBuiltinESMExports();
 }

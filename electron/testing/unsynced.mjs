@@ -34,8 +34,6 @@ async function record(journalFile) {
   let count = 0;
   /** Paths of open descriptors, to name directories. */
   const paths = new Map();
-  /** Open descriptors of which each write ends with a sync. */
-  const writeSync = new Set();
   /** Paths whose file is known to the journal. */
   const known = new Set();
 
@@ -129,22 +127,16 @@ async function record(journalFile) {
   const flagsOf = (flags) => {
     if (typeof flags !== 'number') {
       const text = flags ?? 'r';
-      return { writes: /[wa+]/.test(text), truncates: text.includes('w'), syncs: false };
+      return { writes: /[wa+]/.test(text), truncates: text.includes('w') };
     }
-    const { O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_DSYNC = 0 } = real.constants;
-    return {
-      writes: (flags & (O_WRONLY | O_RDWR | O_CREAT)) !== 0,
-      truncates: (flags & O_TRUNC) !== 0,
-      syncs: (flags & O_DSYNC) !== 0,
-    };
+    const { O_WRONLY, O_RDWR, O_CREAT, O_TRUNC } = real.constants;
+    return { writes: (flags & (O_WRONLY | O_RDWR | O_CREAT)) !== 0, truncates: (flags & O_TRUNC) !== 0 };
   };
   const opening = (path, flags) => {
-    const { writes, truncates, syncs } = flagsOf(flags);
+    const { writes, truncates } = flagsOf(flags);
     const done = writes ? writing(path, truncates) : () => {};
     return (fd) => {
       paths.set(fd, absolute(path));
-      if (syncs) writeSync.add(fd);
-      else writeSync.delete(fd);
       done();
     };
   };
@@ -214,11 +206,5 @@ async function record(journalFile) {
       done();
     };
   }
-  const { writeFile } = prototype;
-  prototype.writeFile = async function (...given) {
-    await writeFile.apply(this, given);
-    // Only one writes to it: all that is there is covered.
-    if (writeSync.has(this.fd)) syncing(this.fd)();
-  };
   syncBuiltinESMExports();
 }

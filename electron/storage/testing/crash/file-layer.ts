@@ -12,13 +12,9 @@ const real = { ...fs };
 const promises = { ...fs.promises };
 
 type Handle = fs.promises.FileHandle;
-type Opened = Readonly<{
-  recording: Recording;
-  path: string;
-  file: FileId | null;
-  /** Each of its writes ends with a sync. */
-  writesSync: boolean;
-}> & { position: number | null };
+type Opened = Readonly<{ recording: Recording; path: string; file: FileId | null }> & {
+  position: number | null;
+};
 const handles = new WeakMap<object, Opened>();
 
 const bytesOf = (data: unknown): Buffer =>
@@ -26,32 +22,19 @@ const bytesOf = (data: unknown): Buffer =>
 
 const halfOf = (data: Buffer): Buffer => data.subarray(0, data.length >> 1);
 
-/** Of flags as numbers the product uses but one. */
-const { O_APPEND, O_CREAT, O_WRONLY, O_DSYNC } = fs.constants;
-const SYNCED_APPEND = O_APPEND | O_CREAT | O_WRONLY | O_DSYNC;
-
 const writesFlag = (flags: unknown) => typeof flags === 'string' && /[wa+]/.test(flags);
 
 const hooks = {
-  async open(path: string, given: string | number = 'r', mode?: number): Promise<Handle> {
+  async open(path: string, flags: string = 'r', mode?: number): Promise<Handle> {
     const place = recordedAt(path);
-    if (place === null) return promises.open(path, given, mode);
-    const writesSync = given === SYNCED_APPEND;
-    const flags = writesSync ? 'a' : given;
-    if (typeof flags === 'number') throw new TypeError('flags that this layer does not know');
+    if (place === null) return promises.open(path, flags, mode);
     const { recording, path: at } = place;
     const exists = real.existsSync(path);
     if (writesFlag(flags) && (!exists || flags.startsWith('w'))) recording.attempt('create', at);
-    const handle = await promises.open(path, given, mode);
+    const handle = await promises.open(path, flags, mode);
     const isFile = (await handle.stat()).isFile();
     const file = isFile && writesFlag(flags) ? recording.opened(at, flags.startsWith('w')) : null;
-    handles.set(handle, {
-      recording,
-      path: at,
-      file,
-      writesSync,
-      position: flags.startsWith('a') ? null : 0,
-    });
+    handles.set(handle, { recording, path: at, file, position: flags.startsWith('a') ? null : 0 });
     return handle;
   },
   async writeFile(path: string, data: unknown, options?: fs.ObjectEncodingOptions): Promise<void> {
@@ -196,7 +179,6 @@ Object.assign(prototype, {
     recording.written(file, opened.position, bytes);
     if (opened.position !== null) opened.position += bytes.length;
     if (failure !== null) throw failure;
-    if (opened.writesSync) await syncing(this, () => Promise.resolve());
   },
   async truncate(this: Handle, size = 0): Promise<void> {
     const opened = handles.get(this);
