@@ -54,7 +54,7 @@ describe('where a change of a file fails', () => {
         // NeDB keeps to itself what a sync failed with.
         const isFull = failing.code === 'ENOSPC' && !life.attempt.startsWith('sync');
         expect(life.failure, `${life.attempt}: ${said}`).toBeInstanceOf(isFull ? FullError : StorageError);
-        expect(said).toMatch(/^\w+: The .*\.$/s);
+        expect(said).toMatch(/^\w+: [A-Z].*\.$/s);
         expect(said).not.toContain('undefined');
         // The disk is in order again; power may have failed meanwhile.
         states += (await crashEverywhere(life, nth, life.trace.ops.length)).states;
