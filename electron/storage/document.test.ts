@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
 import { seal, unseal } from './checksum.ts';
-import { readLine, snapshotMeta, toDocument, toDocuments, toLine } from './document.ts';
+import { readLine, toDocument, toDocuments, toLine } from './document.ts';
 
 const line = (entries: unknown) => toLine(toDocument(1, hardState, 1, [JSON.stringify(entries)]));
 const hardState = { term: 3, vote: 'b', commit: 1 };
@@ -14,15 +14,6 @@ const entry = { index: 1, term: 3, payload: { kind: 'configuration', configurati
 describe('a configuration', () => {
   it('is kept with the voters of before', () => {
     expect(readLine(line(entry))).toMatchObject({ entries: [entry] });
-  });
-
-  it('of a version that knew no joint one has none of before', () => {
-    const { outgoing, ...old } = configuration;
-    expect(readLine(line({ ...entry, payload: { ...entry.payload, configuration: old } }))).toMatchObject({
-      entries: [{ payload: { configuration: { ...old, outgoing: [] } } }],
-    });
-    expect(snapshotMeta.parse({ index: 1, term: 1, configuration: old }).configuration.outgoing).toEqual([]);
-    expect(outgoing).not.toEqual([]);
   });
 });
 

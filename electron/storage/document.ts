@@ -15,10 +15,9 @@ const MAX_DOCUMENT_CHARACTERS = 480 * 1024;
 
 const index = z.int().min(0);
 const node = z.string().min(1);
-/** `outgoing` is absent in what versions before joint configurations wrote. */
 const configuration = z.object({
   voters: z.array(node),
-  outgoing: z.array(node).default([]),
+  outgoing: z.array(node),
   learners: z.array(node),
 });
 const entry: z.ZodType<Entry> = z.object({

@@ -46,7 +46,7 @@ export const troubles = {
   misshapen: '{{path}} ist beschädigt: {{what}}.',
   misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{what}}.',
   earlierShop:
-    '{{path}} stammt von einem früheren PrintRaft, dessen Werkstätten noch keine Schlüssel hatten: die Werkstatt in einem anderen Ordner neu gründen (die Demo mit --fresh).',
+    '{{path}} stammt von einer früheren PrintRaft-Version, die nicht mehr unterstützt wird: die Werkstatt in einem anderen Ordner neu gründen (die Demo mit --fresh).',
   recordsWithoutShop:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsGone:
