@@ -3,6 +3,7 @@
  * but for `--deb` (a Debian package by dpkg-deb) and `--output DIR`. Needs no network for `--linux dir` and
  * `--deb` where an unpacked Electron can be had: see choose-electron.ts.
  */
+import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
@@ -10,7 +11,6 @@ import { fileURLToPath } from 'node:url';
 import { makeDeb } from './package/deb.ts';
 import { planDist } from './package/dist-plan.ts';
 import { electronToPack } from './package/electron-to-pack.ts';
-import { run } from './vitest-run.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BUILDER = dirname(createRequire(import.meta.url).resolve('electron-builder/package.json'));
@@ -24,7 +24,8 @@ async function main(args: readonly string[]): Promise<number> {
   const own = electron && [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
   const into = plan.output === null ? [] : [`-c.directories.output=${output}`];
   const cli = join(BUILDER, 'cli.js');
-  const code = await run([process.execPath, cli, ...plan.passed, ...(own ?? []), ...into]);
+  const builderArgs = [cli, ...plan.passed, ...(own ?? []), ...into];
+  const code = spawnSync(process.execPath, builderArgs, { cwd: ROOT, stdio: 'inherit' }).status ?? 1;
   if (code !== 0 || !plan.deb) return code;
 
   const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
