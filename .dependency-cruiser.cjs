@@ -8,6 +8,7 @@ const started = [
   // Vitest, electron-builder, and whoever changes the icons.
   'build/bundle.ts',
   'build/vitest.ts',
+  'build/test-build.ts',
   'build/package/hooks.mjs',
   'build/icon-sheet.ts',
   // Processes of their own, by path.

@@ -11,10 +11,11 @@ const MUTANTS = 'build/mutants/*.test.ts';
 const NOT_UNIT = ['**/*.{system,browser,desktop,journey}.test.ts', MUTANTS];
 /** Unit tests that mock modules or use module-level stores. The others share a process, which saves imports. */
 const ISOLATED = [
-  'renderer/store/**/*.test.ts',
-  'electron/replica/{snapshots,next-version}.test.ts',
-  // These patch node:fs, which must happen before NeDB is first imported.
-  'electron/storage/{crash,misfortune,restart}.test.ts',
+  'renderer/**/*.test.ts',
+  'electron/replica/snapshots.test.ts',
+  'electron/replica/next-version.test.ts',
+  // Some of these patch node:fs, which must happen before NeDB is first imported.
+  'electron/storage/*.test.ts',
 ];
 
 const needsBuild = { globalSetup: ['build/test-build.ts'] };

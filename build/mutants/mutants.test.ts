@@ -23,6 +23,8 @@ describe('what is wrong in one place', () => {
       }),
     ).toMatchObject({
       kind: 'caught',
+      // A replacement that uses an outdated name fails too, but proves nothing.
+      by: expect.not.stringMatching(/is not defined|is not a function/) as unknown,
     });
   });
 

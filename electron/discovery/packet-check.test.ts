@@ -151,7 +151,7 @@ describe('whatever comes from a network', () => {
         passed += 1;
         parse(bytes);
       }),
-      { numRuns: fuzzRuns(20_000) },
+      { numRuns: 20_000 },
     );
     // The property would say nothing if nothing passed.
     expect(passed).toBeGreaterThan(500);

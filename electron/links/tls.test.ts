@@ -5,7 +5,6 @@ import { setImmediate as turn } from 'node:timers/promises';
 
 import fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { LinkAddressError, LinkListenError } from './address.ts';
 import { encodeFrame } from './frames.ts';
@@ -286,7 +285,7 @@ describe('a node that listens over TLS', () => {
         one.socket.end();
         await one.closed;
       }),
-      { numRuns: fuzzRuns(300) },
+      { numRuns: 300 },
     );
     expect(Object.values(node.links.drops()).reduce((sum, count) => sum + count, 0)).toBeGreaterThan(100);
     await servesGoodPeer();

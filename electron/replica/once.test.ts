@@ -1,7 +1,6 @@
 /** Writes and the sessions that make them happen once, together, over links and leaders that do their worst. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { Digest } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
 import { NotApplied, OutcomeUnknown } from './errors.ts';
@@ -161,7 +160,7 @@ it('a change is made once at most, and nobody is ever told anything else than wh
         }
       }
     }),
-    { numRuns: fuzzRuns(400) },
+    { numRuns: 400 },
   );
   // The histories reach every kind of answer.
   expect(Math.min(...Object.values(told))).toBeGreaterThan(100);

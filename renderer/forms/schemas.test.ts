@@ -92,7 +92,7 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
         // What goes over the wire is the same command.
         expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(taken.data);
       }),
-      { numRuns: fuzzRuns(300) },
+      { numRuns: 300 },
     );
     expect(accepted).toBeGreaterThan(5);
   });

@@ -3,10 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { startJourney } from '../testing/journey.ts';
 import { button, dialogOf, fill, gone, goTo, openByMenu, says, submit, toastsOf } from '../testing/pages.ts';
 
-const journey = startJourney([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-  { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
-]);
+const journey = startJourney(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
+  ],
+  { workstations: 1 },
+);
 
 const spools = (count: number) =>
   `Material,Colour,Total,Remaining,Lot\n${Array.from({ length: count }, (_, n) => `PLA,Red,1000,900,L${n}\n`).join('')}`;
@@ -54,7 +57,7 @@ describe('the activity screen', () => {
   });
 
   it('tells who changed who belongs to the shop, too', async () => {
-    const page = await journey().consoles.open(2);
+    const page = await journey().consoles.open(1);
     await goTo(page, 'Shop');
     const name = 'Workstation 3';
     const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });

@@ -17,20 +17,23 @@ import {
 
 const HOUR_MS = 3_600_000;
 
-const journey = startJourney([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
-  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
-  {
-    ...{ type: 'spool.create', id: 'S-1', filament: { id: 'F-1' } },
-    ...{ totalMg: 1_000_000, remainingMg: 500_000 },
-  },
-  {
-    ...{ type: 'job.create', id: 'J-1', printer: 'MK4S-1', spool: 'S-1', file: 'a.gcode', weightMg: 5_000 },
-    estimateSeconds: 7_200,
-  },
-  { type: 'job.start', id: 'J-1' },
-]);
+const journey = startJourney(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
+    { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+    {
+      ...{ type: 'spool.create', id: 'S-1', filament: { id: 'F-1' } },
+      ...{ totalMg: 1_000_000, remainingMg: 500_000 },
+    },
+    {
+      ...{ type: 'job.create', id: 'J-1', printer: 'MK4S-1', spool: 'S-1', file: 'a.gcode', weightMg: 5_000 },
+      estimateSeconds: 7_200,
+    },
+    { type: 'job.start', id: 'J-1' },
+  ],
+  { workstations: 1 },
+);
 
 /** What a page says where a time went wrong. */
 const NONSENSE = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;

@@ -7,19 +7,22 @@ import { button, goTo, says } from '../testing/pages.ts';
 const JOBS = 160;
 const SPOOLS = 120;
 
-const journey = startJourney([
-  {
-    type: 'spool.create',
-    count: SPOOLS,
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-  },
-  ...Array.from({ length: JOBS }, (_, n) => ({
-    ...({ type: 'job.create', id: `J-${n + 1}`, material: 'PLA', weightMg: 1_000 } as const),
-    file: `bracket-${n + 1}.gcode`,
-  })),
-]);
+const journey = startJourney(
+  [
+    {
+      type: 'spool.create',
+      count: SPOOLS,
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    ...Array.from({ length: JOBS }, (_, n) => ({
+      ...({ type: 'job.create', id: `J-${n + 1}`, material: 'PLA', weightMg: 1_000 } as const),
+      file: `bracket-${n + 1}.gcode`,
+    })),
+  ],
+  { workstations: 1 },
+);
 
 /** More than fit into the window and the margin around it. */
 const MAX_ROWS = 70;

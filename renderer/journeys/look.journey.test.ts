@@ -4,9 +4,10 @@ import { startJourney } from '../testing/journey.ts';
 import { pressInMenu, tabTo, untilFocused } from '../testing/keyboard.ts';
 import { button, dialogOf, fieldOf, gone, goTo, printerOf, says } from '../testing/pages.ts';
 
-const journey = startJourney([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-]);
+const journey = startJourney(
+  [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
+  { workstations: 1 },
+);
 
 /** How light the page is, 0 to 255, and its text. */
 async function lightness(page: Page): Promise<{ page: number; text: number }> {
@@ -59,7 +60,7 @@ describe('light and dark', () => {
 
   it('show every screen without anything to complain of', async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
-      const page = await journey().consoles.open(2, { colorScheme });
+      const page = await journey().consoles.open(1, { colorScheme });
       for (const screen of ['Filament', 'Jobs', 'Activity', 'Shop', 'Printers'] as const) {
         await goTo(page, screen);
         expect(await isLight(page)).toBe(colorScheme === 'light');

@@ -16,25 +16,28 @@ const job = (id: string, more: object) =>
     ...more,
   }) as const;
 
-const journey = startJourney([
-  printer('MK4S-1', 'Hall 1'),
-  printer('MK4S-2', 'Hall 1'),
-  printer('XL-1', 'Hall 2'),
-  {
-    type: 'spool.create',
-    count: 2,
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-  },
-  job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001' }),
-  { type: 'job.start', id: 'J-OLD' },
-  { type: 'job.finish', id: 'J-OLD' },
-  job('J-NOW', { printer: 'XL-1', spool: 'S-0002', estimateSeconds: 7_200 }),
-  { type: 'job.start', id: 'J-NOW' },
-  job('J-ANY', {}),
-  job('J-NAMED', { printer: 'MK4S-1' }),
-]);
+const journey = startJourney(
+  [
+    printer('MK4S-1', 'Hall 1'),
+    printer('MK4S-2', 'Hall 1'),
+    printer('XL-1', 'Hall 2'),
+    {
+      type: 'spool.create',
+      count: 2,
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001' }),
+    { type: 'job.start', id: 'J-OLD' },
+    { type: 'job.finish', id: 'J-OLD' },
+    job('J-NOW', { printer: 'XL-1', spool: 'S-0002', estimateSeconds: 7_200 }),
+    { type: 'job.start', id: 'J-NOW' },
+    job('J-ANY', {}),
+    job('J-NAMED', { printer: 'MK4S-1' }),
+  ],
+  { workstations: 1 },
+);
 
 const headingOf = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true });
 const goToAddress = (page: Page, hash: string) =>
@@ -75,7 +78,7 @@ describe('the page of a printer', () => {
 });
 
 it('what prints says how far it is, and that this is an estimate', async () => {
-  const page = await journey().consoles.open(2);
+  const page = await journey().consoles.open(1);
   const card = printerOf(page, 'XL-1');
   await says(card, /^\d+% \(estimated\) · ETA /m);
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
@@ -103,7 +106,7 @@ describe('printers in groups', () => {
 });
 
 it('the wall is opened and left by keyboard, and shows what needs a hand first', async () => {
-  const page = await journey().consoles.open(3);
+  const page = await journey().consoles.open(1);
   await tabTo(page, 'Wall display');
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'Close wall display' }).waitFor();

@@ -2,7 +2,7 @@ import { describe, expect, inject, it } from 'vitest';
 import { startJourney } from '../testing/journey.ts';
 import { button, dialogOf, fieldOf, gone, goTo, says } from '../testing/pages.ts';
 
-const journey = startJourney();
+const journey = startJourney([], { workstations: 1 });
 const isApp = inject('world') === 'desktop';
 
 describe('the settings', () => {

@@ -11,12 +11,12 @@ import type { BrowserConsoles } from './browser-consoles.ts';
 import type { Consoles } from './consoles.ts';
 
 export type Journey<C extends Consoles = Consoles> = Readonly<{
-  /** Three workstations, numbered from 1. */
+  /** The workstations, numbered from 1. Three by default. */
   shop: ShopProcesses;
   consoles: C;
 }>;
 
-export type JourneyOptions = Pick<ShopOptions, 'called'> &
+export type JourneyOptions = Pick<ShopOptions, 'called' | 'workstations'> &
   Readonly<{
     /** What is done to the shop's directories before anybody runs. */
     prepare?: (shop: ShopProcesses) => Promise<void>;

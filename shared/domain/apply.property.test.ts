@@ -56,7 +56,7 @@ function play(
 const always = (check: () => (step: Step) => void) =>
   fc.assert(
     fc.property(fc.oneof(commandLogs, hesitantLogs, eventfulLogs), (log) => void play(log, check())),
-    { numRuns: fuzzRuns(150) },
+    { numRuns: 150 },
   );
 
 describe('after every command', () => {
@@ -424,7 +424,7 @@ describe('taking back', () => {
         });
       }),
       // The fixed examples cover every command, however few random runs there are.
-      { examples, numRuns: examples.length + fuzzRuns(600) },
+      { examples, numRuns: examples.length + 600 },
     );
     const all = Object.keys(Commands);
     expect(all.filter((type) => !undone.has(type))).toEqual([]);

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { CommandSchema } from './commands.ts';
 import { fit, type MisfitCode, OVERRULABLE } from './fit.ts';
@@ -40,7 +39,7 @@ it('a start anyway passes over what can be overruled, and over nothing else', ()
           }
       }
     }),
-    { numRuns: fuzzRuns(200) },
+    { numRuns: 200 },
   );
   expect([...passed]).toEqual(expect.arrayContaining(['plate', 'maintenance', 'material', 'colour']));
   expect([...stopped]).toEqual(

@@ -1,6 +1,7 @@
 /** A snapshot is checked by these shapes as it is written: a record that does not fit ends every workstation that holds it. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { fuzzRuns } from '../testing/depth.ts';
 import { z } from 'zod';
 import { apply } from './apply.ts';
 import { type Command, CommandSchema } from './commands.ts';
@@ -40,6 +41,6 @@ it('every record that a command produces fits its schema', () => {
           expect(Copies.safeParse(entity.copies).error).toBeUndefined();
       }
     }),
-    { numRuns: 2_000, examples: overdone.map((log): [Log] => [log]) },
+    { numRuns: fuzzRuns(2_000), examples: overdone.map((log): [Log] => [log]) },
   );
 });

@@ -1,7 +1,6 @@
 /** Where a job would fit, and why it waits. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
 import { CommandSchema } from './commands.ts';
 import { type Waiting, waitingJob, waitingJobs } from './suggest.ts';
@@ -137,7 +136,7 @@ it('what has nothing in its way can be started, and what has something cannot', 
         }
       }
     }),
-    { numRuns: fuzzRuns(600) },
+    { numRuns: 600 },
   );
   // Some 260 ± 20 are: the bound tells that the logs try something, and must not be missed by chance.
   expect(started).toBeGreaterThan(100);

@@ -55,6 +55,8 @@ const FILES: Readonly<Record<string, (count: number) => Steps>> = {
   'Spoolman’s records': spoolman,
 };
 const files = Object.entries(FILES);
+/** Half the election timeout: a longer step could cost the workstation its leadership. */
+const MAX_STEP_MS = 250;
 
 /** Look-ups in tables and indexes: whatever looks at everything for each row does it by these. */
 function lookUps(plan: () => void): number {
@@ -91,11 +93,13 @@ function longestStep(steps: () => Generator): number {
 
 it.each(files)(
   '%s: no step holds anybody up',
-  (_name, steps) => expect(longestStep(() => steps(2_500))).toBeLessThan(50),
+  (_name, steps) => expect(longestStep(() => steps(2_500))).toBeLessThan(MAX_STEP_MS),
   60_000,
 );
 
 it('nor does one with as many and as long names of columns as there can be', () => {
   const header = numbers(198).map((n) => `${'a '.repeat(150)}${n}`);
-  expect(longestStep(() => table('printers', `Maker,Model,${header.join()}\na,b\n`))).toBeLessThan(50);
+  expect(longestStep(() => table('printers', `Maker,Model,${header.join()}\na,b\n`))).toBeLessThan(
+    MAX_STEP_MS,
+  );
 });

@@ -70,7 +70,7 @@ describe('whatever is sent', () => {
         expect(String(error).length).toBeLessThan(2000);
         expect(recordsOf(served)).toBe(before);
       }),
-      { numRuns: fuzzRuns(1500) },
+      { numRuns: 1500 },
     );
     // Or the generator would have tested refusals only.
     expect(accepted).toBeGreaterThan(0);

@@ -130,7 +130,7 @@ describe('whatever is sent', () => {
         expect(told.detail.length).toBeLessThan(3_000);
         expect(everything()).toBe(before);
       }),
-      { numRuns: fuzzRuns(2_000) },
+      { numRuns: 2_000 },
     );
     // Or the generator would have tested refusals only.
     expect(carriedOut.size).toBeGreaterThan(10);

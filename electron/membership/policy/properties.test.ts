@@ -83,7 +83,7 @@ function always(holds: (seen: Seen) => void): void {
       const removal = outgoing.some(({ leaving }) => leaving);
       holds({ known, voters, learners, incoming, outgoing, removal });
     }),
-    { numRuns: fuzzRuns(3_000) },
+    { numRuns: 3_000 },
   );
 }
 

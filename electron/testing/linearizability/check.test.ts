@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
 import { check } from './check.ts';
 import { type Operation, Recorder } from './history.ts';
 import { REGISTERS, type RegisterInput, type RegisterOutput } from './model.ts';
@@ -112,7 +111,7 @@ it('the search agrees with trying every order', () => {
       seen[kind] += 1;
       expect(kind).toBe(isLinearizable(history) ? 'linearizable' : 'violation');
     }),
-    { numRuns: fuzzRuns(3_000) },
+    { numRuns: 3_000 },
   );
   // Of both there were enough to mean something.
   expect(Math.min(seen.linearizable, seen.violation)).toBeGreaterThan(200);
