@@ -83,7 +83,7 @@ describe('what was set', () => {
     const data = await emptyPlace();
     const first = await startSolo(data);
     const page = await openSettings(first.app);
-    await page.getByRole('switch', { name: 'Print history' }).uncheck();
+    await page.getByRole('switch', { name: 'Finished prints' }).uncheck();
     await page.getByRole('radio', { name: 'Deutsch' }).check();
     const file = join(data, 'desktop', 'settings.json');
     await until('the file', async () => (await readFile(file, 'utf8').catch(() => '')).includes('"de"'));

@@ -80,7 +80,7 @@ describe('the icon of an app that is one of three', () => {
   it('follows a kill: with one gone it names who would help, and warns of quitting', async () => {
     await shop.kill(3);
     const seen = await item.becomes('degraded', ({ menu }) =>
-      menu.some((label) => label.includes('switch on Workstation 3')),
+      menu.some((label) => label.includes('turn on Workstation 3')),
     );
     keep('degraded', seen);
     expect(seen.menu).toContain('Quit (the shop will become read-only)');
@@ -90,7 +90,7 @@ describe('the icon of an app that is one of three', () => {
     await shop.kill(2);
     const seen = await item.becomes('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
     keep('readingOnly', seen);
-    expect(seen.menu.join('\n')).toContain('switch on Workstation 2 or Workstation 3');
+    expect(seen.menu.join('\n')).toContain('turn on Workstation 2 or Workstation 3');
   });
 
   it('follows their return, and looks as before', async () => {

@@ -58,7 +58,7 @@ describe('the settings', () => {
       return;
     }
     await expect.poll(() => ofTheApp.count()).toBe(3);
-    const finished = page.getByRole('switch', { name: 'Print history' });
+    const finished = page.getByRole('switch', { name: 'Finished prints' });
     expect(await finished.isChecked()).toBe(true);
     await finished.press('Space');
     await expect.poll(() => finished.isChecked()).toBe(false);

@@ -27,7 +27,7 @@ export const settings = {
   notices: {
     title: 'Notifications',
     says: 'Shown when PrintRaft is in the background.',
-    finished: 'Print history',
+    finished: 'Finished prints',
     finishedSays: 'When anyone marks a print as done.',
     low: 'Low spools',
     lowSays: 'When a spool is running low.',
