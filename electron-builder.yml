@@ -1,4 +1,4 @@
-# What people install. `npm run dist` makes it: docs/install.md, For engineers.
+# Installer configuration, used by `npm run dist`.
 appId: example.printraft.desktop
 productName: PrintRaft
 copyright: Copyright © 2026 The PrintRaft authors
@@ -11,14 +11,14 @@ extraMetadata:
 publish: null
 artifactName: PrintRaft-${version}-${os}-${arch}.${ext}
 asar: true
-# Invitations as links: electron/desktop/links/. Windows learns of it from installer.nsh.
+# Deep links for invitations. On Windows, installer.nsh registers the scheme.
 protocols:
   - name: PrintRaft invitation
     schemes: [printraft]
 beforeBuild: ./build/package/hooks.mjs
 afterExtract: ./build/package/hooks.mjs
 
-# All of the app: every package that it uses is in its bundles. build/package/packed.desktop.test.ts holds the list.
+# All dependencies are bundled. build/package/packed.desktop.test.ts checks this list.
 files:
   - package.json
   - dist/node/{main,preload,scheme}.cjs
@@ -27,16 +27,15 @@ files:
   - dist/renderer/**
 
 electronFuses:
-  # The program runs this app and nothing else: not as Node, not under a debugger of Node's, and no other app that
-  # somebody lays beside it.
+  # The executable runs only this app: no Node mode, no inspector and no unpacked app next to the asar.
   runAsNode: false
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
   onlyLoadAppFromAsar: true
-  # Of effect on Windows and macOS; Electron checks nothing on Linux, where only root can write to /opt.
+  # Enforced on Windows and macOS only. On Linux, only root can write to /opt.
   enableEmbeddedAsarIntegrityValidation: true
   grantFileProtocolExtraPrivileges: false
-  # The app has no cookies: this would open the keychain or the keyring, with its question, for nothing.
+  # The app has no cookies, and this would trigger a keychain prompt.
   enableCookieEncryption: false
   loadBrowserProcessSpecificV8Snapshot: false
 
@@ -46,7 +45,7 @@ win:
     - target: nsis
       arch: [x64, arm64]
 nsis:
-  # For the whole machine: firewall rules need it, and one workstation is one machine.
+  # Install per machine: the firewall rules require it, and a machine is one workstation.
   oneClick: false
   perMachine: true
   allowToChangeInstallationDirectory: true
@@ -75,7 +74,7 @@ linux:
   maintainer: The PrintRaft authors <authors@printraft.example>
   desktop:
     entry:
-      # The class of the app's windows on X11.
+      # The X11 window class.
       StartupWMClass: PrintRaft
   target: [AppImage, deb, rpm]
 deb:

@@ -36,7 +36,7 @@ export default tseslint.config(
     },
   },
   {
-    // Deterministic rooms: no clock and no randomness, or replicas would differ.
+    // Deterministic modules: clocks or randomness would make replicas diverge.
     files: ['shared/domain/**/*.ts', 'electron/raft/**/*.ts'],
     ignores: ['**/*.test.ts'],
     rules: {
@@ -56,17 +56,17 @@ export default tseslint.config(
           'Buffer',
         ].map((name) => ({
           name,
-          message: 'This room is pure: time, randomness and effects are handed in.',
+          message: 'This module is pure: inject time, randomness and effects.',
         })),
       ],
       'no-restricted-properties': [
         'error',
-        { object: 'Math', property: 'random', message: 'This room is pure: randomness is handed in.' },
+        { object: 'Math', property: 'random', message: 'This module is pure: inject randomness.' },
       ],
     },
   },
   {
-    // Nor what differs from runtime to runtime. A search makes no records.
+    // Also ban behaviour that varies between runtimes. Search is exempt because it writes no records.
     files: ['shared/domain/**/*.ts', 'electron/membership/roster/**/*.ts'],
     ignores: ['**/*.test.ts', '**/testing/**', 'shared/domain/{letter-case,job-search}.ts'],
     rules: {
@@ -75,7 +75,7 @@ export default tseslint.config(
         {
           selector:
             'MemberExpression[property.name=/^(to(Locale)?(Lower|Upper)Case|localeCompare|normalize)$/]',
-          message: "This goes by the runtime's Unicode tables: see shared/domain/letter-case.ts.",
+          message: "This depends on the runtime's Unicode tables: see shared/domain/letter-case.ts.",
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A browser to drive with playwright-core, found or got. */
+/** Finds or installs a browser for playwright-core. */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
@@ -10,20 +10,20 @@ import type { BrowserEffects } from './choose-browser.ts';
 import { runQuietly } from './run-quietly.ts';
 
 const TRY_OUT_MS = 15_000;
-/** For the whole of a download of some 170 MB. */
+/** Timeout for the whole download (about 170 MB). */
 const DOWNLOAD_MS = 180_000;
-/** For a server to be reached at all: a closed network shall not cost minutes. */
+/** Short, so that a machine without network access fails fast. */
 const CONNECT_MS = 4_000;
 const APT_MS = 240_000;
 
 const isRoot = process.getuid?.() === 0;
 
-/** The path of a Chromium, Chrome or Edge that runs here. Rejects with NoBrowserError. */
+/** Returns the path of a working Chromium, Chrome or Edge. Rejects with NoBrowserError. */
 export function findBrowser(): Promise<string> {
   return chooseBrowser(here);
 }
 
-/** How the tests start the browser at `executablePath`: quietly, and without calls to its maker. */
+/** Launch options for tests: no first-run UI and no background network traffic. */
 export function launchOptions(executablePath: string): LaunchOptions {
   return {
     executablePath,
@@ -34,9 +34,9 @@ export function launchOptions(executablePath: string): LaunchOptions {
       '--disable-component-update',
       '--disable-sync',
       '--disable-quic',
-      // As in the app's window: date fields by the language of the page.
+      // Format date fields in the page's language, as the app window does.
       '--enable-blink-features=LangAttributeAwareFormControlUI',
-      // Chromium refuses its sandbox to root, and only there is it given up.
+      // Chromium's sandbox does not work as root.
       ...(isRoot ? ['--no-sandbox'] : []),
     ],
   };
@@ -48,13 +48,13 @@ const here: BrowserEffects = {
   home: homedir(),
   exists: existsSync,
   tryOut: async (path) => {
-    // On Windows `--version` opens a window instead of answering; the file being there must do.
+    // On Windows `--version` opens a window, so only the file's existence is checked.
     if (process.platform !== 'win32') await runQuietly(path, ['--version'], TRY_OUT_MS);
   },
   playwrightPath: () => chromium.executablePath(),
   playwrightInstall: async () => {
     const cli = join(dirname(createRequire(import.meta.url).resolve('playwright-core')), 'cli.js');
-    // The headless shell is another download, and not needed beside the browser.
+    // The headless shell is a separate download and is not needed.
     await runQuietly(process.execPath, [cli, 'install', '--no-shell', 'chromium'], DOWNLOAD_MS, {
       PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: String(CONNECT_MS),
     });
@@ -65,7 +65,7 @@ const here: BrowserEffects = {
     await runQuietly('apt-get', ['update'], APT_MS, env);
     const install = (name: string) =>
       runQuietly('apt-get', ['install', '-y', '--no-install-recommends', name], APT_MS, env);
-    // Ubuntu does not have the first.
+    // Ubuntu has no chromium-headless-shell package.
     await install('chromium-headless-shell').catch(() => install('chromium'));
   },
 };

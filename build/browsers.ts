@@ -1,7 +1,6 @@
-/** Where browsers of Chromium's family lie when somebody has installed them. Pure. */
+/** Usual install locations of Chromium-based browsers. Pure. */
 import { posix, win32 } from 'node:path';
 
-/** What of a machine tells where its programs are. */
 export type Machine = Readonly<{
   platform: NodeJS.Platform;
   env: Readonly<Partial<Record<string, string>>>;
@@ -9,7 +8,7 @@ export type Machine = Readonly<{
 }>;
 
 const LINUX_NAMES = [
-  // Debian's, without windows, tabs and menus that nobody sees: a page is opened with a seventh of the processor's time.
+  // Debian's headless build opens a page in a seventh of the CPU time.
   'chromium-headless-shell',
   'chromium',
   'chromium-browser',
@@ -25,7 +24,7 @@ const WINDOWS_PLACES = [
   'Microsoft\\Edge\\Application\\msedge.exe',
 ];
 
-/** Every path at which one may be, the likeliest first; most do not exist. */
+/** Returns possible browser paths, most likely first. Does not check that they exist. */
 export function likelyPlaces({ platform, env, home }: Machine): readonly string[] {
   switch (platform) {
     case 'darwin':

@@ -1,22 +1,22 @@
-/** Which browser the journeys drive: the decision, with every effect handed in. */
+/** Chooses the browser for e2e tests. All side effects are injected. */
 import { likelyPlaces } from './browsers.ts';
 import type { Machine } from './browsers.ts';
 
-/** What choosing needs to know and to do. Effects that fail reject; their message goes to the user. */
+/** A failing effect rejects, and its message is shown to the user. */
 export type BrowserEffects = Machine &
   Readonly<{
     exists: (path: string) => boolean;
-    /** Rejects where the program cannot run here (a stub, missing libraries). */
+    /** Rejects if the executable cannot run (a stub, missing libraries). */
     tryOut: (path: string) => Promise<void>;
-    /** Where Playwright keeps the browser that its installer gets. */
+    /** Path of the browser that Playwright installs. */
     playwrightPath: () => string;
     playwrightInstall: () => Promise<void>;
-    /** Whether `aptInstall` may be tried: root on Debian or one of its children. */
+    /** True if running as root on Debian or a derivative. */
     mayApt: () => boolean;
     aptInstall: () => Promise<void>;
   }>;
 
-/** No browser can be had. The message says what was tried and what to install. */
+/** No browser is available. The message lists the attempts and what to install. */
 export class NoBrowserError extends Error {
   override readonly name = 'NoBrowserError';
 }
@@ -25,8 +25,8 @@ const ADVICE =
   'Install Chromium or Google Chrome, or set PRINTRAFT_BROWSER to the path of one, to run the browser tests.';
 
 /**
- * The path of a browser that runs: the one that PRINTRAFT_BROWSER names, else an installed one, else
- * Playwright's own (got if need be), else Debian's. Rejects with NoBrowserError.
+ * Returns the path of a working browser. Tries PRINTRAFT_BROWSER, installed browsers, Playwright's
+ * (downloading it if needed), then apt. Rejects with NoBrowserError.
  */
 export async function chooseBrowser(effects: BrowserEffects): Promise<string> {
   const failures: string[] = [];
@@ -48,9 +48,9 @@ export async function chooseBrowser(effects: BrowserEffects): Promise<string> {
 
   const named = effects.env.PRINTRAFT_BROWSER;
   if (named !== undefined && named !== '') {
-    // Somebody's explicit choice: another one in its place would only puzzle.
+    // Never fall back from an explicit choice.
     if (effects.exists(named) && (await runs(named))) return named;
-    const why = failures[0] ?? `${named}, which PRINTRAFT_BROWSER names, is not there`;
+    const why = failures[0] ?? `${named}, set in PRINTRAFT_BROWSER, does not exist`;
     throw new NoBrowserError(`${why}. ${ADVICE}`);
   }
 
@@ -60,12 +60,12 @@ export async function chooseBrowser(effects: BrowserEffects): Promise<string> {
   const own = effects.playwrightPath();
   if (effects.exists(own) && (await runs(own))) return own;
   if (!effects.exists(own)) {
-    const got = await attempt(effects.playwrightInstall, "Playwright's installer got none", failures);
+    const got = await attempt(effects.playwrightInstall, "Playwright's installer failed", failures);
     if (got && (await runs(own))) return own;
   }
 
   if (effects.mayApt()) {
-    const got = await attempt(effects.aptInstall, 'apt installed none', failures);
+    const got = await attempt(effects.aptInstall, 'apt failed', failures);
     const afterwards = got ? await installed() : null;
     if (afterwards !== null) return afterwards;
   }

@@ -8,7 +8,7 @@ const OWN = join(ROOT, 'node_modules', 'electron', 'dist');
 const TOOL = join('/src', 'shared', 'tools', 'get-electron');
 const UNPACKED = join(ROOT, '.electron', 'runtime');
 
-/** A machine with these files, on which `TOOL` may be able to unpack one. */
+/** A fake machine with these files. `unpacks` controls whether `TOOL` succeeds. */
 function machine(
   files: readonly string[],
   fields: Partial<ElectronEffects> & { unpacks?: boolean } = {},
@@ -32,53 +32,53 @@ function machine(
   };
 }
 
-describe('an Electron for the tests', () => {
-  it('is the one that ELECTRON_DIST names, whatever else there is', async () => {
+describe("chooseElectron", () => {
+  it("prefers ELECTRON_DIST", async () => {
     const files = [join('/opt/e', 'electron'), join(OWN, 'electron'), TOOL];
     const here = machine(files, { env: { ELECTRON_DIST: '/opt/e' } });
     expect(await chooseElectron(here)).toBe('/opt/e');
     expect(here.unpacked).toEqual([]);
   });
 
-  it('is no other one where ELECTRON_DIST names a directory without one', async () => {
+  it("does not fall back if ELECTRON_DIST contains no Electron", async () => {
     const here = machine([join(OWN, 'electron'), TOOL], { env: { ELECTRON_DIST: '/opt/e' } });
-    await expect(chooseElectron(here)).rejects.toThrow(/ELECTRON_DIST names \/opt\/e/);
+    await expect(chooseElectron(here)).rejects.toThrow(/ELECTRON_DIST is set to \/opt\/e/);
   });
 
-  it('is what the package has downloaded, before any tool is asked', async () => {
+  it("prefers the npm package download to the unpack tool", async () => {
     const here = machine([join(OWN, 'electron'), TOOL]);
     expect(await chooseElectron(here)).toBe(OWN);
     expect(here.unpacked).toEqual([]);
   });
 
-  it('is what the tool beside the project unpacks, where there is one', async () => {
+  it("uses the unpack tool if it exists", async () => {
     const here = machine([TOOL], { env: { ELECTRON_DIST: '' } });
     expect(await chooseElectron(here)).toBe(UNPACKED);
     expect(here.unpacked).toEqual([`${TOOL} ${UNPACKED}`]);
   });
 
-  it('is none, with the reason, where the tool fails', async () => {
+  it("rejects with the cause if the tool fails", async () => {
     const failure = chooseElectron(machine([TOOL], { unpacks: false }));
     await expect(failure).rejects.toThrow(NoDesktopError);
     await expect(failure).rejects.toThrow(/no network/);
   });
 
   it.each(['linux', 'darwin', 'win32'] as const)(
-    'is none, with a way to one, on a bare %s',
+    "rejects with installation advice on a bare %s",
     async (platform) => {
       await expect(chooseElectron(machine([], { platform }))).rejects.toThrow(
-        /no Electron here.*ELECTRON_DIST/,
+        /Electron was not found.*ELECTRON_DIST/,
       );
     },
   );
 
-  it('is not asked of a tool that makes one for another system', async () => {
+  it("does not run the Linux tool on another platform", async () => {
     const here = machine([TOOL], { platform: 'darwin' });
     await expect(chooseElectron(here)).rejects.toThrow(NoDesktopError);
     expect(here.unpacked).toEqual([]);
   });
 
-  it('is looked for under the name that it has on each system', async () => {
+  it("uses the executable name of each platform", async () => {
     for (const platform of ['darwin', 'win32'] as const) {
       const here = machine([join(OWN, layoutOf(platform).executable)], { platform });
       expect(await chooseElectron(here)).toBe(OWN);

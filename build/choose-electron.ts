@@ -1,23 +1,23 @@
-/** Which Electron the desktop tests run: the decision, with every effect handed in. */
+/** Chooses the Electron runtime for desktop tests. All side effects are injected. */
 import { join } from 'node:path';
 
-/** What choosing needs to know and to do. Effects that fail reject; their message goes to the user. */
+/** A failing effect rejects, and its message is shown to the user. */
 export type ElectronEffects = Readonly<{
   platform: NodeJS.Platform;
   env: Readonly<Record<string, string | undefined>>;
   /** The project's root. */
   root: string;
   exists: (path: string) => boolean;
-  /** Runs a program that unpacks an Electron into a directory, unless it has done so before. */
+  /** Runs a tool that unpacks Electron into `directory`. Idempotent. */
   unpack: (program: string, directory: string) => Promise<void>;
 }>;
 
-/** No Electron, or nothing to show it on. The message says why and what to do. */
+/** Electron or a display is unavailable. The message gives the cause and the fix. */
 export class NoDesktopError extends Error {
   override readonly name = 'NoDesktopError';
 }
 
-/** Where the program and its resources lie in an unpacked Electron. */
+/** Relative paths of the executable and resources in an unpacked Electron. */
 export function layoutOf(platform: NodeJS.Platform): Readonly<{ executable: string; resources: string }> {
   if (platform === 'win32') return { executable: 'electron.exe', resources: 'resources' };
   if (platform !== 'darwin') return { executable: 'electron', resources: 'resources' };
@@ -26,8 +26,8 @@ export function layoutOf(platform: NodeJS.Platform): Readonly<{ executable: stri
 }
 
 /**
- * The directory of an unpacked Electron: the one that ELECTRON_DIST names, else the one that its package
- * got, else one that `../shared/tools/get-electron` unpacks where that exists. Rejects with NoDesktopError.
+ * Returns the directory of an unpacked Electron. Tries ELECTRON_DIST, the npm package's download, then
+ * `../shared/tools/get-electron` if it exists. Rejects with NoDesktopError.
  */
 export async function chooseElectron(effects: ElectronEffects): Promise<string> {
   const { env, root, platform, exists, unpack } = effects;
@@ -36,9 +36,9 @@ export async function chooseElectron(effects: ElectronEffects): Promise<string> 
 
   const named = env.ELECTRON_DIST;
   if (named !== undefined && named !== '') {
-    // Somebody's explicit choice: another one in its place would only puzzle.
+    // Never fall back from an explicit choice.
     if (isThere(named)) return named;
-    throw new NoDesktopError(`ELECTRON_DIST names ${named}, where there is no ${executable}.`);
+    throw new NoDesktopError(`ELECTRON_DIST is set to ${named}, which contains no ${executable}.`);
   }
   const own = join(root, 'node_modules', 'electron', 'dist');
   if (isThere(own)) return own;
@@ -50,12 +50,12 @@ export async function chooseElectron(effects: ElectronEffects): Promise<string> 
       await unpack(program, directory);
     } catch (cause) {
       const why = cause instanceof Error ? cause.message : String(cause);
-      throw new NoDesktopError(`${program} got no Electron (${why}).`, { cause });
+      throw new NoDesktopError(`${program} failed to unpack Electron (${why}).`, { cause });
     }
     if (isThere(directory)) return directory;
     throw new NoDesktopError(`${program} left no ${executable} in ${directory}.`);
   }
   throw new NoDesktopError(
-    'There is no Electron here: its package has not downloaded one (npx install-electron does), and ELECTRON_DIST names no directory of one.',
+    'Electron was not found. Run npx install-electron, or set ELECTRON_DIST to an unpacked Electron.',
   );
 }

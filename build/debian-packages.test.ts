@@ -7,13 +7,13 @@ const LDD = `	linux-vdso.so.1 (0x00007ffd)
 	libasound.so.2 => not found
 `;
 
-describe('what a machine lacks', () => {
-  it('is what the linker did not find', () => {
+describe("missing Debian packages", () => {
+  it("parses unresolved libraries from ldd output", () => {
     expect(unresolved(LDD)).toEqual(['libgtk-3.so.0', 'libasound.so.2']);
     expect(unresolved('	libc.so.6 => /lib/libc.so.6')).toEqual([]);
   });
 
-  it('is in packages, each named once', () => {
+  it("lists each package once", () => {
     expect(packagesFor(['xvfb-run', 'Xvfb', 'ip', ...unresolved(LDD)], () => false)).toEqual([
       'xvfb',
       'iproute2',
@@ -22,16 +22,16 @@ describe('what a machine lacks', () => {
     ]);
   });
 
-  it('goes by the newer name where apt knows that', () => {
+  it("uses the t64 name if apt knows it", () => {
     const known = (name: string) => name === 'libasound2t64';
     expect(packagesFor(['libasound.so.2', 'libnotify.so.4'], known)).toEqual(['libasound2t64', 'libnotify4']);
   });
 
-  it('may be had for every command that is looked for', () => {
+  it("has a package for every required command", () => {
     for (const command of NEEDED_COMMANDS) expect(packagesFor([command], () => false)).toHaveLength(1);
   });
 
-  it('may be something that no package here is known for', () => {
+  it("ignores unknown libraries", () => {
     expect(packagesFor(['libstrange.so.1'], () => false)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
-/** What an Electron on a screen that nobody sees needs of a Debian machine. Pure. */
+/** Debian packages needed to run Electron on a virtual display. Pure. */
 
-/** A program or a shared library, and the package that holds it. */
+/** Maps a command to the package that provides it. */
 const COMMANDS: Readonly<Record<string, string>> = {
   'xvfb-run': 'xvfb',
   Xvfb: 'xvfb',
@@ -8,7 +8,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   ip: 'iproute2',
   'dbus-run-session': 'dbus',
 };
-/** By the beginning of the library's name. */
+/** Maps a library name prefix to its package. */
 const LIBRARIES: Readonly<Record<string, string>> = {
   'libgtk-3': 'libgtk-3-0',
   libnss3: 'libnss3',
@@ -31,9 +31,9 @@ const LIBRARIES: Readonly<Record<string, string>> = {
   libnotify: 'libnotify4',
 };
 
-/** Commands to look for, each with the sentence's word for it. `ip` has a stand-in: see isolation.ts. */
+/** `ip` has a fallback: see isolation.ts. */
 export const NEEDED_COMMANDS: readonly string[] = Object.keys(COMMANDS);
-/** Loaded by Electron only when it wants to notify, so that no linker tells of it. */
+/** Electron loads this lazily for notifications, so `ldd` does not list it. */
 export const LOADED_LATER = 'libnotify.so.4';
 
 /** The names of libraries that `ldd` did not find. */
@@ -42,9 +42,9 @@ export function unresolved(ldd: string): readonly string[] {
 }
 
 /**
- * The packages that hold what is missing, each once.
- * @param missing names of commands and libraries
- * @param known whether the machine's apt knows a package: where 64-bit times changed a library, its name ends in t64
+ * Returns the packages that provide `missing`, without duplicates.
+ * @param missing command and library names
+ * @param known whether apt knows a package; the 64-bit time_t transition added a t64 suffix to some
  */
 export function packagesFor(missing: readonly string[], known: (name: string) => boolean): readonly string[] {
   const names = missing.flatMap((each) => {

@@ -1,4 +1,4 @@
-/** `npm run dev` on a copy of the project, whose sources are edited while the real app runs. */
+/** Runs `npm run dev` on a copy of the project and edits sources while the real app runs. */
 import { existsSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,13 +12,13 @@ import { until } from '../electron/testing/until.ts';
 const dev = (root: string, electron: string, flags: readonly string[]) =>
   new Npm(root, ['run', 'dev', '--', ...flags], electron);
 
-/** A computer that builds six things at once and starts an app has a lot to do, and may have more than that. */
+/** Generous: several builds and the app start at once, possibly on a busy machine. */
 const BUILT_MS = 120_000;
 const BUILT = { timeout: BUILT_MS };
 
 const OPEN_NOW = 'The PrintRaft window is open';
 
-/** Resolves once the app was open this often. */
+/** Resolves once the window has opened `times` times. */
 const opened = (npm: Npm, times: number) =>
   npm.said(new RegExp(Array.from({ length: times }, () => OPEN_NOW).join('.*'), 's'), BUILT_MS);
 
@@ -28,9 +28,9 @@ const MACHINES = "{'Machines'}";
 const SENTENCES = 'electron/launch/sentences.ts';
 const OPEN = "open: 'The PrintRaft window is open.'";
 
-// Who is whose child is read from /proc.
+// The process tree is read from /proc.
 describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT_MS }, () => {
-  it('shows a changed page in the window of the same app, restarts it for the rest, and outlives errors', async () => {
+  it("reloads on renderer changes, restarts on other changes and survives build errors", async () => {
     const copy = await copyProject();
     const { data, http, flags } = await ownPlace();
     const pid = async () => Number(await readFile(join(data, 'printraft.pid'), 'utf8'));
@@ -41,14 +41,14 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     await page.getByText('Printers').first().waitFor();
     await untilAdded(`http://127.0.0.1:${http}`, 'older-than-the-change');
 
-    // The page: the same app, the same window.
+    // A renderer change keeps the process and the window.
     await copy.edit(NAVIGATION, LABEL, MACHINES);
     await page.getByText('Machines').first().waitFor(BUILT);
     expect(await pid()).toBe(first);
 
-    // An error: a message, and the app as it was.
+    // A build error is reported and the app keeps running.
     const good = await copy.edit(NAVIGATION, MACHINES, "{'Machines}");
-    await npm.said(/The renderer build is in error; the app goes on as it was\./, BUILT_MS);
+    await npm.said(/The renderer build failed; the previous build keeps running\./, BUILT_MS);
     expect(npm.stdout + npm.stderr).toContain('renderer/shell/navigation.tsx:');
     await untilAdded(`http://127.0.0.1:${http}`, 'made-during-the-error');
     await page.getByText('made-during-the-error').first().waitFor();
@@ -56,7 +56,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     await copy.write(NAVIGATION, good.replace("'Machines'", "'Apparatus'"));
     await page.getByText('Apparatus').first().waitFor(BUILT);
 
-    // What the main process is made of: another app, the same data.
+    // A main process change restarts the app with the same data.
     await copy.edit('electron/desktop/window.ts', "title: 'PrintRaft'", "title: 'PrintRaft, changed'");
     await opened(npm, 2);
     expect(await pid()).not.toBe(first);
@@ -71,7 +71,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     expect(npm.stderr).not.toMatch(/without a window|was killed/);
   });
 
-  it('without a window serves the changed page to the browser, and ends with Ctrl-C', async () => {
+  it("serves the changed page in headless mode and exits on Ctrl-C", async () => {
     const copy = await copyProject();
     const { http, flags } = await ownPlace();
     const npm = dev(copy.root, '/nowhere', flags);
@@ -88,7 +88,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILT
     await copy.edit('renderer/index.html', '</head>', '<meta name="changed" /></head>');
     const isChanged = async () => (await html()).includes('<meta name="changed"');
     await until('the changed page', isChanged, BUILT_MS);
-    // Replaced, not written over: nobody can have got half of it.
+    // The file was replaced atomically, so no reader can see a partial write.
     expect(await beingRead.readFile('utf8')).toBe(before);
 
     await copy.edit(SENTENCES, OPEN, OPEN.replace('is open', 'lies open'));

@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: the app as `npm start` runs it, kept up to date with the sources. Another page is loaded into
- * the window; anything else restarts the app, on the same data. While a build is in error the last good app goes on.
+ * `npm run dev`: runs the app like `npm start` and rebuilds on change. A renderer change reloads the window;
+ * any other change restarts the app with the same data. If a build fails, the last good one keeps running.
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,21 +9,21 @@ import { advance, next, NOTHING_BUILT } from './dev/progress.ts';
 import { watchAll } from './dev/watch.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-/** The builds notice a change each for itself; those that share the file are waited for. */
+/** Each build detects changes separately; wait for all that share the changed file. */
 const SETTLE_MS = 100;
 
 const say = (line: string) => process.stdout.write(`dev: ${line}\n`);
 
 async function main(): Promise<void> {
-  // Whoever listened may be gone (a closed terminal).
+  // The terminal may have been closed.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const launcher = createLauncher({
     entry: join(ROOT, 'dist', 'node', 'start.js'),
     args: process.argv.slice(2),
     ended: (code) => {
-      // Quit by its menu, or shown by an earlier one: there is nothing left to keep up to date.
+      // The user quit, or another instance was already running.
       if (code === 0) process.exit(0);
-      say('The app has ended. It starts again with the next change.');
+      say('The app exited. It will restart on the next change.');
     },
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -37,11 +37,11 @@ async function main(): Promise<void> {
     progress = step.after;
     if (step.act === 'wait') return;
     if (step.act === 'reload') {
-      say('The page has changed; the window loads it.');
+      say('Renderer changed; reloading.');
       void launcher.reload();
       return;
     }
-    if (step.act === 'restart') say('The app has changed; it starts again.');
+    if (step.act === 'restart') say('App changed; restarting.');
     void launcher.restart();
   };
   say('Building …');
@@ -50,8 +50,8 @@ async function main(): Promise<void> {
     if (event === 'failed') {
       say(
         progress.started
-          ? `The ${part} build is in error; the app goes on as it was.`
-          : `The ${part} build is in error.`,
+          ? `The ${part} build failed; the previous build keeps running.`
+          : `The ${part} build failed.`,
       );
     }
     clearTimeout(settling);

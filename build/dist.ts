@@ -1,7 +1,7 @@
 /**
- * `npm run dist`: packs the built app. Arguments go to electron-builder (`--linux dir`, `--win`, `--mac dmg`),
- * but for `--deb` (a Debian package by dpkg-deb) and `--output DIR`. Needs no network for `--linux dir` and
- * `--deb` where an unpacked Electron can be had: see choose-electron.ts.
+ * `npm run dist`: packages the built app. Arguments are passed to electron-builder (`--linux dir`, `--win`,
+ * `--mac dmg`), except `--deb` (build a Debian package with dpkg-deb) and `--output DIR`. `--linux dir` and
+ * `--deb` work offline if an unpacked Electron is available: see choose-electron.ts.
  */
 import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -34,14 +34,14 @@ async function main(args: readonly string[]): Promise<number> {
   return 0;
 }
 
-/** What people install has the Electron that package.json names, and no other. */
+/** Releases must ship the Electron version in package.json. */
 async function warnOfOther(version: string): Promise<void> {
   const { devDependencies } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8')) as {
     devDependencies: { electron: string };
   };
   if (version === devDependencies.electron) return;
   process.stderr.write(
-    `The package gets Electron ${version} instead of ${devDependencies.electron}: for trying out, not for handing on.\n`,
+    `Packaging Electron ${version} instead of ${devDependencies.electron}: for testing only, do not distribute.\n`,
   );
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { layOut } from './electron-layout.ts';
 
-/** An unpacked Electron, as far as its files go, and an app. */
+/** Creates a fake unpacked Electron and an app. */
 async function place() {
   const root = await realpath(await mkdtemp(join(tmpdir(), 'printraft-layout-')));
   onTestFinished(() => rm(root, { recursive: true, force: true }));
@@ -20,7 +20,7 @@ async function place() {
   return { root, runtime: runtime!, app: app!, directory: directory! };
 }
 
-it('is the runtime with this app in it, and no other', async () => {
+it("copies the runtime and replaces its default app", async () => {
   const { runtime, app, directory } = await place();
   const program = await layOut(runtime, app, directory, 'linux');
   expect(program).toBe(join(directory, 'electron'));
@@ -31,14 +31,14 @@ it('is the runtime with this app in it, and no other', async () => {
   expect(await realpath(join(directory, 'alias'))).toBe(program);
 });
 
-it('leaves the runtime as it was, and nothing beside itself', async () => {
+it("leaves the runtime unchanged and no temporary files behind", async () => {
   const { runtime, app, directory } = await place();
   await layOut(runtime, app, directory, 'linux');
   expect(await readdir(join(runtime, 'resources'))).toEqual(['default_app.asar']);
   expect(await readdir(join(directory, '..'))).toEqual(['app']);
 });
 
-it('is kept while it is right, as somebody may be running it', async () => {
+it("keeps an up-to-date layout, which may be in use", async () => {
   const { runtime, app, directory } = await place();
   await layOut(runtime, app, directory, 'linux');
   await writeFile(join(directory, 'mark'), '');
@@ -46,7 +46,7 @@ it('is kept while it is right, as somebody may be running it', async () => {
   expect(await readdir(directory)).toContain('mark');
 });
 
-it.each(['runtime', 'app'] as const)('is made anew for another %s', async (which) => {
+it.each(['runtime', 'app'] as const)("rebuilds the layout for a different %s", async (which) => {
   const { root, runtime, app, directory } = await place();
   await layOut(runtime, app, directory, 'linux');
   const other = join(root, 'other');

@@ -1,6 +1,6 @@
 /**
- * Lays out an Electron that runs this project's app by itself, as a packed one does. `electron path/to/app`
- * would load it by a default app, which may come to it only after Electron is ready.
+ * Stages an Electron that loads this app directly, like a packaged build. `electron path/to/app` goes through
+ * the default app, which may load ours only after Electron is ready.
  */
 import { constants } from 'node:fs';
 import {
@@ -20,11 +20,11 @@ import { dirname, join } from 'node:path';
 import { layoutOf } from './choose-electron.ts';
 
 /**
- * Makes it, or takes the one that is there and still right.
- * @param runtime an unpacked Electron; only read
- * @param app the folder of the app, with its package.json
- * @param directory where the layout shall lie; replaced if it is another one
- * @returns the path of the program
+ * Creates the layout, or reuses it if it is up to date.
+ * @param runtime an unpacked Electron; not modified
+ * @param app the directory with the app's package.json
+ * @param directory the destination; replaced if stale
+ * @returns the path of the executable
  */
 export async function layOut(
   runtime: string,
@@ -40,7 +40,7 @@ export async function layOut(
   if (isRight) return program;
 
   await mkdir(dirname(directory), { recursive: true });
-  // Made beside it and moved there whole: what is there is complete.
+  // Build in a temporary directory and rename, so the layout is never partial.
   const fresh = await mkdtemp(`${directory}-`);
   const withoutApps = new Set(
     ['default_app.asar', 'app.asar', 'app'].map((name) => join(runtime, resources, name)),
@@ -63,7 +63,7 @@ async function copyTree(from: string, to: string, wanted: (path: string) => bool
   }
 }
 
-/** Linked, 300 MB cost nothing; which needs one file system and, on some systems, one owner. */
+/** Hard links save 300 MB, but need the same file system and, on some systems, the same owner. */
 async function linkOrCopy(source: string, target: string): Promise<void> {
   try {
     await link(source, target);
@@ -72,7 +72,7 @@ async function linkOrCopy(source: string, target: string): Promise<void> {
   }
 }
 
-/** Whether they are one file, or one is a later copy of the other. */
+/** True if both are the same file, or `copy` is a later copy of `original`. */
 async function areSame(copy: string, original: string): Promise<boolean> {
   const [a, b] = await Promise.all([lstat(copy).catch(() => null), lstat(original)]);
   if (a === null) return false;

@@ -1,4 +1,4 @@
-/** An Electron for the desktop tests, found or got, that runs this project's app by itself. */
+/** Finds or installs an Electron for the desktop tests. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ import { offline } from './isolation.ts';
 import { runQuietly } from './run-quietly.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-/** For a download of some 100 MB. */
+/** Allows for a download of about 100 MB. */
 const UNPACK_MS = 300_000;
 const APT_MS = 240_000;
 const LOOK_MS = 15_000;
@@ -17,8 +17,8 @@ const LOOK_MS = 15_000;
 export const isRoot = process.getuid?.() === 0;
 
 /**
- * The path of an Electron that runs the built app in dist/ when it is started with the app's own flags, on a
- * machine that has what it takes. Rejects with NoDesktopError.
+ * Returns the path of an Electron that runs the app built in dist/, after checking system dependencies.
+ * Rejects with NoDesktopError.
  */
 export async function findElectron(): Promise<string> {
   const runtime = await chooseElectron({
@@ -34,12 +34,12 @@ export async function findElectron(): Promise<string> {
   return layOut(runtime, ROOT, join(ROOT, '.electron', 'app'));
 }
 
-/** Makes sure that an Electron can be shown here, installing what is missing where that is allowed. */
+/** Checks Electron's system dependencies and installs missing ones if permitted. */
 async function prepareLinux(executable: string): Promise<void> {
   const missing = await missingFor(executable);
   const mayApt = isRoot && existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get');
   if (missing.length > 0 && mayApt) await install(missing);
-  // The loopback can be raised without it.
+  // Loopback can be brought up without `ip`.
   const still = (await missingFor(executable)).filter((name) => name !== 'ip');
   if (still.length > 0) throw new NoDesktopError(`This machine has no ${still.join(', ')}.`);
   try {
@@ -47,7 +47,7 @@ async function prepareLinux(executable: string): Promise<void> {
     await runQuietly(file, args, LOOK_MS);
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new NoDesktopError(`No network namespace can be made here (${why}).`, { cause });
+    throw new NoDesktopError(`Cannot create a network namespace (${why}).`, { cause });
   }
 }
 
@@ -68,7 +68,7 @@ async function install(missing: readonly string[]): Promise<void> {
     await runQuietly('apt-get', ['install', '-y', '--no-install-recommends', ...packages], APT_MS, env);
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new NoDesktopError(`apt could not install what is missing, ${missing.join(', ')} (${why}).`, {
+    throw new NoDesktopError(`apt could not install ${missing.join(', ')} (${why}).`, {
       cause,
     });
   }

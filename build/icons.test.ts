@@ -16,7 +16,7 @@ import { traySource } from './icons/sources.ts';
 const files = new Map((await iconFiles()).map(({ path, bytes }) => [path, bytes]));
 await loadRenderer();
 
-/** Width and height, as a PNG's header tells. */
+/** Reads width and height from a PNG header. */
 function sizeOf(png: Uint8Array): readonly [number, number] {
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
   expect(view.getUint32(0)).toBe(0x89504e47);
@@ -27,12 +27,12 @@ async function smallest(state: TrayState, colour = COLOURS[state]): Promise<Pict
   return draw(inColour(await traySource(state), colour), TRAY_SIZES[0]);
 }
 
-/** How much of each pixel is covered, from 0 to 1. */
+/** Alpha of each pixel, from 0 to 1. */
 function mask({ pixels }: Picture): readonly number[] {
   return Array.from({ length: pixels.length / 4 }, (_, n) => pixels[4 * n + 3]! / 255);
 }
 
-/** The part of the ink of two shapes that lies in one of them only: 0 for the same shape, 1 for none in common. */
+/** Jaccard distance of two masks: 0 if identical, 1 if disjoint. */
 function difference(a: readonly number[], b: readonly number[]): number {
   const sum = (of: (x: number, y: number) => number) => a.reduce((all, x, n) => all + of(x, b[n]!), 0);
   return sum((x, y) => Math.abs(x - y)) / sum(Math.max);
@@ -52,8 +52,8 @@ function contrast(a: string, b: string): number {
   return (light! + 0.05) / (dark! + 0.05);
 }
 
-describe('the tray’s icons', () => {
-  it('are there for each state at each size, and no others', () => {
+describe("tray icons", () => {
+  it("exist for exactly each state and size", () => {
     for (const state of TRAY_STATES) {
       for (const size of TRAY_SIZES)
         expect(sizeOf(files.get(colourIcon(state, size))!)).toEqual([size, size]);
@@ -66,7 +66,7 @@ describe('the tray’s icons', () => {
     );
   });
 
-  it('are named so that Electron finds the other sizes by the first', () => {
+  it("use the scale suffixes that Electron expects", () => {
     expect(TRAY_SIZES.map((size) => colourIcon('well', size))).toEqual([
       'tray-well.png',
       'tray-well@1.25x.png',
@@ -78,14 +78,14 @@ describe('the tray’s icons', () => {
     expect(templateIcon('well', 32)).toBe('tray-wellTemplate@2x.png');
   });
 
-  it('have another shape for every state, at the smallest size and without any colour', async () => {
+  it("differ in shape for every state, even at the smallest size", async () => {
     const shapes = await Promise.all(TRAY_STATES.map(async (state) => mask(await smallest(state))));
     for (const [n, one] of shapes.entries()) {
       for (const other of shapes.slice(n + 1)) expect(difference(one, other)).toBeGreaterThan(0.4);
     }
   });
 
-  it('use the room that they have', async () => {
+  it("cover more than a quarter of the canvas", async () => {
     for (const state of TRAY_STATES) {
       const ink = mask(await smallest(state)).reduce((sum, part) => sum + part, 0);
       expect(ink).toBeGreaterThan(0.25 * TRAY_SIZES[0] ** 2);
@@ -93,13 +93,13 @@ describe('the tray’s icons', () => {
   });
 
   it.each(['#ffffff', '#eff0f1', '#31363b', '#1c1c1c', '#000000'])(
-    'stand out from a panel of %s',
+    "have enough contrast on a %s panel",
     (panel) => {
       for (const state of TRAY_STATES) expect(contrast(COLOURS[state], panel)).toBeGreaterThanOrEqual(3);
     },
   );
 
-  it('are pure black with alpha where macOS colours them', async () => {
+  it("are pure black with alpha as macOS templates", async () => {
     for (const state of TRAY_STATES) {
       const { pixels, png } = await smallest(state, BLACK);
       expect(Buffer.compare(png, files.get(templateIcon(state))!)).toBe(0);
@@ -109,14 +109,14 @@ describe('the tray’s icons', () => {
   });
 });
 
-describe('the app’s icons', () => {
-  it('are there at every size', () => {
+describe("app icons", () => {
+  it("exist at every size", () => {
     for (const size of APP_SIZES) expect(sizeOf(files.get(`app/${size}x${size}.png`)!)).toEqual([size, size]);
     expect(sizeOf(files.get('icon.png')!)).toEqual([1024, 1024]);
     expect(sizeOf(files.get('icon-mac.png')!)).toEqual([1024, 1024]);
   });
 
-  it('are one file for Windows whose directory leads to each of its pictures', () => {
+  it("include an .ico file whose directory points to every image", () => {
     const ico = Buffer.from(files.get('icon.ico')!);
     expect([ico.readUInt16LE(0), ico.readUInt16LE(2)]).toEqual([0, 1]);
     const sizes = Array.from({ length: ico.readUInt16LE(4) }, (_, n) => {
@@ -131,7 +131,7 @@ describe('the app’s icons', () => {
   });
 });
 
-it('drawn again, every file has the same bytes', async () => {
+it("renders deterministically", async () => {
   for (const { path, bytes } of await iconFiles()) {
     expect(Buffer.compare(bytes, files.get(path)!), path).toBe(0);
   }

@@ -1,4 +1,4 @@
-/** Draws the icons of tray, app and packages into dist/desktop/icons, or into the folder that is named. */
+/** Renders the tray, app and package icons into dist/desktop/icons, or into the given directory. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,10 +1,9 @@
 /**
- * How the desktop tests run on Linux: on a screen that nobody sees, with a session bus of their own, and
- * without a network. The Electron that they run is not always one to trust, and an app that would call
- * somebody must not be able to. Pure.
+ * Isolates desktop tests on Linux: a virtual display, a private session bus and no network. The Electron
+ * binary may be untrusted, and the app must not reach the outside. Pure.
  */
 
-/** In a new network even the loopback is down. Where iproute2 is missing, the kernel is asked directly. */
+/** Loopback is down in a new network namespace. Falls back to an ioctl if iproute2 is missing. */
 const LOOPBACK = [
   'ip link set lo up 2>/dev/null',
   // SIOCSIFFLAGS with IFF_UP and IFF_RUNNING.
@@ -12,14 +11,14 @@ const LOOPBACK = [
 ].join(' || ');
 
 /**
- * The command that runs `command` without a network.
- * @param isRoot others become root of a user namespace, which may make a network as well
+ * Wraps `command` to run without a network.
+ * @param isRoot if false, a user namespace is needed to create the network namespace
  */
 export function offline(command: readonly string[], isRoot: boolean): readonly string[] {
   return ['unshare', isRoot ? '-n' : '-rn', 'sh', '-c', `{ ${LOOPBACK}; } && exec "$@"`, 'sh', ...command];
 }
 
-/** The command that runs `command` without a network, on a screen and a bus of its own. */
+/** Wraps `command` to run without a network, on its own display and session bus. */
 export function isolated(command: readonly string[], isRoot: boolean): readonly string[] {
   const bus = ['dbus-run-session', '--'];
   const screen = ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1400x1000x24 -nolisten tcp'];

@@ -1,21 +1,22 @@
 /**
- * New pages that need not compile the console anew. Each page of Playwright's own is a new process, which spends a third of
- * a test's first second on that; a page that another one opens shares the other's process, and what was compiled in it.
+ * Opens pages without recompiling the UI. Each Playwright page is a new process that spends about 300 ms
+ * compiling; a popup shares its opener's process and compiled code.
  */
 import type { BrowserContext, Page } from 'playwright-core';
 
-/** A page that stays at a workstation's address and runs nothing. It ends with a page of its process that crashes. */
+/** Opens a blank page on a workstation's origin. It dies if any page in its process crashes. */
 export async function openOpener(context: BrowserContext, origin: string): Promise<Page> {
   const opener = await context.newPage();
   const address = `${origin}/opener`;
-  // Without an icon a browser would ask for one, and complain. Only pages of the same policy share a process with the console.
+  // The empty icon avoids a failing favicon request. The opener policy must match the UI's for the process to
+  // be shared.
   const headers = { 'content-type': 'text/html', 'cross-origin-opener-policy': 'same-origin' };
   await opener.route(address, (route) => route.fulfill({ headers, body: '<link rel="icon" href="data:,">' }));
   await opener.goto(address);
   return opener;
 }
 
-/** An empty page with a session of its own, in the opener's process for as long as it stays at that workstation. */
+/** Opens a blank page with its own session. It shares the opener's process while it stays on that origin. */
 export async function openBy(opener: Page): Promise<Page> {
   const [page] = await Promise.all([opener.waitForEvent('popup'), opener.evaluate(() => void window.open())]);
   return page;

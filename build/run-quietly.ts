@@ -1,13 +1,13 @@
-/** Programs that are of interest only if they fail. */
+/** Runs commands whose output is shown only on failure. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
-/** How much of a failed program's output goes into a message, from its end. */
+/** Number of trailing output characters included in an error. */
 const TOLD_CHARACTERS = 300;
 
 const execute = promisify(execFile);
 
-/** Runs a program to its end; answers its stdout. Rejects with the end of what it said. */
+/** Runs a command and returns its stdout. Rejects with the tail of its output. */
 export async function runQuietly(
   file: string,
   args: readonly string[],
@@ -22,7 +22,7 @@ export async function runQuietly(
     const { killed, stdout, stderr } = cause as Partial<Record<'stdout' | 'stderr', string>> & {
       killed?: boolean;
     };
-    if (killed === true) throw new Error(`no end within ${timeoutMs / 1_000} s`, { cause });
+    if (killed === true) throw new Error(`timed out after ${timeoutMs / 1_000} s`, { cause });
     const output = `${stdout ?? ''}\n${stderr ?? ''}`.replace(/\s+/g, ' ').trim();
     throw new Error(output.slice(-TOLD_CHARACTERS) || String(cause), { cause });
   }

@@ -1,11 +1,8 @@
 /**
- * `npm run shots [-- WORD…]`: pictures of every screen of the console, light and dark, wide and narrow, in English
- * and German, in
- * `.shots/`. A word narrows them: `dark`, `wide`, `de`, or how a scene's name begins. Says where text has too little
- * contrast or runs into a button, where a page is wider than its window, and what the browser complained about; any of
- * these is a non-zero exit.
- *
- * `npm run shots -- --docs`: makes the pictures of README and docs/ again, in docs/.
+ * `npm run shots [-- FILTER…]`: saves screenshots of every screen to `.shots/` in each theme, width and
+ * language. Filters are `dark`, `wide`, `de` and so on, or a scene name prefix. Exits non-zero on low
+ * contrast, text overlapping a control, horizontal overflow or browser errors.
+ * `npm run shots -- --docs` regenerates the images in docs/.
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -58,7 +55,7 @@ async function main(): Promise<void> {
   const scenes = named.length === 0 ? SCENES : named;
   await mkdir(OUT, { recursive: true });
   const options = launchOptions(await findBrowser());
-  // Date fields are the browser's own, and ask no page for its language. (Debian's Chromium knows American English alone.)
+  // Native date fields follow the browser's language, not the page's. (Debian's Chromium only ships en-US.)
   const browser = await chromium.launch({ ...options, args: [...(options.args ?? []), '--lang=en-GB'] });
   let complaints = 0;
   try {
@@ -74,11 +71,11 @@ async function main(): Promise<void> {
   } finally {
     await browser.close();
   }
-  process.stdout.write(`${scenes.length * looks.length} pictures in ${OUT}, ${complaints} complaints\n`);
+  process.stdout.write(`${scenes.length * looks.length} screenshots in ${OUT}, ${complaints} problems\n`);
   process.exitCode = complaints === 0 ? 0 : 1;
 }
 
-/** Sets up a stage, takes its scenes in every look, and clears it away; answers how much was wrong. */
+/** Captures a stage's scenes in every variant. Returns the number of problems. */
 async function takeAll(
   browser: Browser,
   stage: Stage,
@@ -92,7 +89,7 @@ async function takeAll(
       const { theme, size, language } = look;
       const say = sayIn(language);
       for (const scene of scenes) {
-        // What one scene has chosen is none of the next one's.
+        // A fresh context keeps scenes independent.
         const context = await browser.newContext({
           viewport: { width: size.width, height: size.height },
           colorScheme: theme,
@@ -112,7 +109,7 @@ async function takeAll(
   return complaints;
 }
 
-/** Takes one picture; answers what was wrong. */
+/** Takes one screenshot and returns the problems found. */
 async function take(page: Page, shop: RunningShop, scene: Scene, say: Say, path: string): Promise<string[]> {
   const said: string[] = [];
   try {
@@ -142,7 +139,7 @@ async function complaintsOf(page: Page): Promise<string[]> {
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   return [
     ...low.map(({ text, ratio, wanted, where }) => `contrast ${ratio} < ${wanted}: "${text}" (${where})`),
-    ...runsInto.map((what) => `text runs into a button: ${what}`),
+    ...runsInto.map((what) => `text overlaps a control: ${what}`),
     ...(overflow > 0 ? [`${overflow} px wider than the window`] : []),
   ];
 }

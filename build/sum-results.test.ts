@@ -21,11 +21,11 @@ it('counts a suite that failed without a failed test as a failure', () => {
   expect(sumResults([results(3, 0, false)])).toEqual({ passed: 3, failed: 1 });
 });
 
-it('makes nothing of what are no results', () => {
+it("throws on a malformed report", () => {
   expect(() => sumResults([{}])).toThrow();
 });
 
-describe('of the failures', () => {
+describe("formatFailures", () => {
   const test = (fullName: string, status: string, failureMessages: readonly string[] = []) => ({
     fullName,
     status,
@@ -38,7 +38,7 @@ describe('of the failures', () => {
     assertionResults,
   });
 
-  it('each is told with its file, its name and why', () => {
+  it("includes the file, test name and message", () => {
     const all = [
       {
         ...results(1, 1),
@@ -50,7 +50,7 @@ describe('of the failures', () => {
     expect(failures(all)).toEqual(['FAILED /a.test.ts takes\n  Error: 2']);
   });
 
-  it('long reasons are cut: the whole stands further up', () => {
+  it("truncates long messages", () => {
     const long = Array.from({ length: 100 }, (_, n) => `line ${n}`).join('\n');
     const all = [
       { ...results(0, 1), testResults: [file('/a.test.ts', 'failed', [test('adds', 'failed', [long])])] },
@@ -59,7 +59,7 @@ describe('of the failures', () => {
     expect(told.split('\n')).toHaveLength(13);
   });
 
-  it('a file that could not begin, and a suite without results, are told too', () => {
+  it("reports files that failed to load and suites without results", () => {
     const all = [
       { ...results(0, 0, false), testResults: [file('/a.test.ts', 'failed', [], 'no such module')] },
       null,
@@ -70,7 +70,7 @@ describe('of the failures', () => {
     ]);
   });
 
-  it('there are none where all passed', () => {
+  it("returns nothing if all tests passed", () => {
     expect(
       failures([{ ...results(1, 0), testResults: [file('/a.test.ts', 'passed', [test('a', 'passed')])] }]),
     ).toEqual([]);

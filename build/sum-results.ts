@@ -1,7 +1,4 @@
-/**
- * The last lines of `.ci/run`: which tests failed and why, and how many passed and failed, over all suites.
- * Pure but for its last lines.
- */
+/** The summary at the end of `.ci/run`: failed tests and totals across all suites. */
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -26,12 +23,12 @@ const Results = z.object({
   ),
 });
 
-/** How much is said of each failure: the whole stands further up. */
+/** The full message appears earlier in the output. */
 const LINES_OF_A_FAILURE = 12;
 
 /**
- * Sums results as vitest writes them; null stands for a suite that should have run and left none. A suite that
- * did not succeed counts at least one failure: what could not begin has no failed tests, but is none the better.
+ * Sums Vitest JSON reports; null is a suite that produced none. An unsuccessful suite counts as at least one
+ * failure, even if no test ran.
  */
 export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; failed: number }> {
   let [passed, failed] = [0, 0];
@@ -44,8 +41,8 @@ export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; 
 }
 
 /**
- * Says of every failed test its file, its name and the first lines of why, so that the end of a long output is
- * enough to know what broke; of a file that failed without a failed test, what was said of it.
+ * Formats each failed test with its file, name and the start of its message. Includes files that failed
+ * without a failing test.
  */
 export function failures(all: readonly unknown[]): readonly string[] {
   return all.flatMap((each) => {

@@ -1,6 +1,6 @@
 /**
- * What a member does for somebody who may come in: has it committed, and only then signs its certificate and hands over
- * what a member needs (docs/membership.md, "Getting in").
+ * Admits an approved joiner: commits it to the roster, and only then signs its certificate and returns its
+ * credentials.
  */
 import { z } from 'zod';
 import { issueLeaf } from './membership/identity/authority.ts';
@@ -13,14 +13,14 @@ import { Founding } from './replica/envelope.ts';
 import { Unavailable } from './workstation-interface.ts';
 import { loadX509 } from './x509.ts';
 
-/** What a newcomer is told of the shop, so that it knows whom to speak with before it has the records. */
+/** Sent to a joiner so that it can authenticate peers before it has the log. */
 export const Welcome = z.strictObject({ founding: Founding, roster: Roster });
 export type Welcome = Readonly<z.output<typeof Welcome>>;
 
 export type AdmissionPorts = Readonly<{
   founding: Founding;
   roster: () => Roster;
-  /** The newest authority's key; null: it is not here yet. */
+  /** The latest CA key, or null if this node has not received it yet. */
   authority: () => AuthorityKey | null;
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
 }>;
@@ -35,7 +35,7 @@ export async function admit(
   const { node, name, key, addresses } = applicant;
   let answer: RosterAnswer;
   try {
-    // Whoever is committed has to get a certificate: what makes it is here before.
+    // Load the signing library first, because a committed member must get a certificate.
     await loadX509();
     const member = { id: node, name, key, addresses };
     answer = await ports.submit({ type: 'roster.admit', member, consent }, operator);

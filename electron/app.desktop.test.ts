@@ -5,7 +5,7 @@ import { freePorts } from './testing/free-ports.ts';
 import { emptyPlace } from './testing/place.ts';
 import { until } from './testing/until.ts';
 
-it('the app starts with a window and a workstation, and quits in order when it is asked to', async () => {
+it("starts with a window and a workstation, and exits cleanly on SIGTERM", async () => {
   const [http, link] = await freePorts(2);
   const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
   const app = runApp({ args: ['--data', await emptyPlace(), '--found', 'A', ...at] });

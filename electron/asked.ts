@@ -1,4 +1,4 @@
-/** What a command line asked of a workstation, on this computer. */
+/** Resolves command-line options against the environment and file system. */
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { readClusterFile } from './cluster-file.ts';
@@ -8,14 +8,14 @@ import type { Intent } from './intent.ts';
 import { readKeyFile } from './membership/joining/key-file.ts';
 import { dataDirectory } from './storage/places.ts';
 
-/** The data directory, as an absolute path. */
+/** Returns the absolute path of the data directory. */
 export function directoryOf({ data }: Pick<Options, 'data'>): string {
   return resolve(
     dataDirectory({ platform: process.platform, env: process.env, home: homedir(), flag: data }),
   );
 }
 
-/** What flags say of the shop. Rejects with what is wrong with a cluster file or a key file. */
+/** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */
 export async function intentOf({ found, join, key, cluster, node, name }: Options): Promise<Intent> {
   if (cluster !== undefined && node !== undefined) {
     return { kind: 'member', path: cluster, cluster: await readClusterFile(cluster), node };

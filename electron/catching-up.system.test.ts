@@ -1,4 +1,4 @@
-/** Real workstations in the test's own process, where each step of one that catches up can be looked at. */
+/** Runs real workstations in-process so that each step of catching up can be observed. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as found from './found.ts';
@@ -18,12 +18,12 @@ import { emptyPlace } from './testing/place.ts';
 import { until } from './testing/until.ts';
 import type { Workstation } from './workstation-interface.ts';
 
-/** More than are applied in one slice, and fewer than a snapshot is taken for. */
+/** More than one apply batch, but below the snapshot threshold. */
 const CHANGES = 1_000;
-/** So many that a workstation leads before it has applied them; a snapshot of them is taken only at rest. */
+/** Enough that a node becomes leader before applying them all. They are only snapshotted when idle. */
 const MANY_CHANGES = 20_000;
 const AT_ONCE = 100;
-/** Longer than it takes to stop. */
+/** Longer than a shutdown takes. */
 const SLOW_DISK_MS = 2_000;
 
 async function freeAddress(): Promise<Address> {
@@ -46,7 +46,7 @@ async function start(intent: Intent, directory: string, link?: Address) {
   return node;
 }
 
-/** A shop of one that has a past, and what lets another in. */
+/** Starts a single-node shop with `changes` entries and creates an invitation. */
 async function shopWithHistory(changes: number) {
   const link = await freeAddress();
   const directory = await emptyPlace();
@@ -67,7 +67,7 @@ async function shopWithHistory(changes: number) {
 
 const namesAt = (one: Workstation) => one.health().members.map(({ name }) => name);
 
-it('a newcomer knows who belongs now all through the shop’s past, and follows the log from there', async () => {
+it("a joiner keeps the current roster while replaying history, then follows the log", async () => {
   const { office, invitation } = await shopWithHistory(CHANGES);
   const { workstation: fresh } = await start({ kind: 'goOn' }, await emptyPlace());
   const seen = new Set<string>();
@@ -82,24 +82,24 @@ it('a newcomer knows who belongs now all through the shop’s past, and follows 
   await expect.poll(() => namesAt(fresh)).toEqual(['Front desk', 'CNC-PC']);
 });
 
-it('a newcomer that is stopped while it notes that it has records is through with that first', async () => {
+it("stopping a joiner waits for its pending shop.json write", async () => {
   const { invitation } = await shopWithHistory(0);
   const directory = await emptyPlace();
   const fresh = await start({ kind: 'goOn' }, directory);
   const write = found.writeBelonging;
-  const slow = vi.spyOn(found, 'writeBelonging').mockImplementation(async (where, belonging) => {
+  const slow = vi.spyOn(found, 'writeShopFile').mockImplementation(async (where, belonging) => {
     if (belonging.started) await pause(SLOW_DISK_MS);
     return write(where, belonging);
   });
   onTestFinished(() => slow.mockRestore());
 
   await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
-  await until('it notes that', () => slow.mock.calls.some(([, { started }]) => started));
+  await until('the shop.json write', () => slow.mock.calls.some(([, { started }]) => started));
   await fresh.stop();
   expect(await found.readBelonging(directory)).toMatchObject({ started: true });
 });
 
-it('one that leads while it goes through the shop’s past puts nobody out who joined later', async () => {
+it("a leader that is still replaying does not remove members that joined later", async () => {
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
   const fresh = await start({ kind: 'goOn' }, await emptyPlace());
   await fresh.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
@@ -114,7 +114,7 @@ it('one that leads while it goes through the shop’s past puts nobody out who j
   expect(reconfigure).not.toHaveBeenCalled();
 });
 
-/** From now on no workstation applies anything. Returns how to let them go on. */
+/** Pauses applying on all workstations. Returns a function that resumes it. */
 function holdApplying(): () => void {
   const held = vi.spyOn(LocalState.prototype, 'apply').mockImplementation(() => undefined);
   onTestFinished(() => held.mockRestore());
@@ -125,7 +125,9 @@ function holdApplying(): () => void {
   };
 }
 
-/** Whoever has a member's disk: it says hello as that member, or under any other id that the authority's key there signs. */
+/**
+ * An attacker with a member's disk. Connects as that member, or as any ID signed with the CA key on the disk.
+ */
 async function holderOf(directory: string, to: string) {
   const store = createKeyStore(directory);
   const [own, [authority], belonging] = await Promise.all([
@@ -133,7 +135,7 @@ async function holderOf(directory: string, to: string) {
     store.readAuthorities(),
     found.readBelonging(directory),
   ]);
-  if (own === null || authority === undefined || belonging === null) throw new Error('it is no member');
+  if (own === null || authority === undefined || belonging === null) throw new Error('not a member');
   const { clusterId, epoch } = belonging.founding;
   return async (at: Address, node = own.node) => {
     const publicKey = publicKeyOf(own.key);
@@ -148,7 +150,7 @@ async function holderOf(directory: string, to: string) {
   };
 }
 
-/** A shop of one, and a former second workstation in other hands. `remove` resolves once the shop has a new key. */
+/** A shop whose second workstation was stolen. `remove` resolves once the CA has been rotated. */
 async function shopWithStolenDisk() {
   const shop = await shopWithHistory(0);
   const { office, invitation } = shop;
@@ -171,7 +173,7 @@ async function shopWithStolenDisk() {
   return { ...shop, remove, greet: await holderOf(place, officeId) };
 }
 
-it('one that has yet to go through the shop’s past believes neither who was removed nor the key that it took along', async () => {
+it("a node that has not replayed its log yet rejects a removed member and its CA key", async () => {
   const { remove, greet, restart } = await shopWithStolenDisk();
   await remove();
 
@@ -186,11 +188,11 @@ it('one that has yet to go through the shop’s past believes neither who was re
   ]);
 });
 
-it('a link that a member opened under a made-up id ends with the key that signed it', async () => {
+it("CA rotation closes a connection opened under a forged ID", async () => {
   const { link, remove, greet } = await shopWithStolenDisk();
   const stranger = await greet(link, 'made-up');
   expect(stranger.frames[0]).toMatchObject({ name: 'Office' });
-  // A silent link is closed in any case.
+  // Keeps the idle timeout from closing the connection.
   const signsOfLife = setInterval(() => stranger.socket.write(encodeFrame(null)), 1_000);
   onTestFinished(() => clearInterval(signsOfLife));
 

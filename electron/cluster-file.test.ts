@@ -26,7 +26,7 @@ async function read(content: unknown) {
   return readClusterFile(path);
 }
 
-it('is read as it is', async () => {
+it("reads a valid file", async () => {
   expect(await read(good)).toEqual(good);
 });
 
@@ -35,24 +35,24 @@ it.each([
   ['of a newer format', { ...good, format: 4 }, /has format 4, which is newer than .* can read \(3\)\.$/],
   ['of an earlier format', { ...good, format: 2 }, /is from an earlier version .* create a new shop/],
   ['without members', { ...good, members: [] }, /does not describe a shop at members: .*\.$/],
-  ['with one id twice', { ...good, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
+  ['with a duplicate id', { ...good, members: [member('a'), member('a')] }, / at members: ids must differ\.$/],
   [
-    'with an id that no link carries',
+    'with an overlong id',
     { ...good, members: [member('😀'.repeat(33))] },
     / at members\.0\.id: /,
   ],
   ['with a control character in an id', { ...good, members: [member('a\n')] }, / at members\.0\.id: /],
   ['with port 0', { ...good, members: [{ ...member('a'), http: { host: 'h', port: 0 } }] }, / at members\.0/],
-  ['with a field that nobody knows', { ...good, leader: 'a' }, /does not describe a shop: .*leader/],
+  ['with an unknown field', { ...good, leader: 'a' }, /does not describe a shop: .*leader/],
   ['with a short cluster id', { ...good, clusterId: 'x' }, / at clusterId: /],
-])('%s is refused in a sentence that names the file', async (_what, content, says) => {
+])("rejects a file that is invalid (%s) and names it", async (_what, content, says) => {
   const refusal = await read(content).catch((error: unknown) => error);
   expect(refusal).toBeInstanceOf(ClusterFileError);
   expect((refusal as ClusterFileError).message).toMatch(says);
   expect((refusal as ClusterFileError).message).toContain(join(directory, 'cluster.json'));
 });
 
-it('that is not there, or is a directory, is refused too', async () => {
+it("rejects a missing file or a directory", async () => {
   await expect(readClusterFile(join(directory, 'none.json'))).rejects.toThrow(/there is no such file\.$/);
   await expect(readClusterFile(directory)).rejects.toThrow(ClusterFileError);
 });

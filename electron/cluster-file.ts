@@ -1,4 +1,4 @@
-/** A file that names a shop's founding members, from which each of them writes the same first log entry. */
+/** A cluster file lists a shop's initial members. Each derives the same first log entry from it. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { messageOf } from '../shared/contract/message-of.ts';
@@ -20,7 +20,7 @@ const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int()
 const Member = z.strictObject({
   id: Id,
   name: z.string().min(1).max(80),
-  /** Fingerprint of its public key; the key itself lies in its data directory. */
+  /** Public key fingerprint. The key itself is in the member's data directory. */
   key: z.string().min(16).max(64),
   link: Address,
   http: Address,
@@ -28,7 +28,7 @@ const Member = z.strictObject({
 
 export const ClusterFile = z.strictObject({
   format: z.literal(FORMAT),
-  /** The rules that the shop begins with, as the first entry says it. */
+  /** Initial rules version, as recorded in the first entry. */
   v: Founding.shape.v,
   clusterId: z.string().min(8).max(64),
   shop: z.string().min(1).max(80),
@@ -37,22 +37,21 @@ export const ClusterFile = z.strictObject({
     .min(1)
     .max(100)
     .refine((members) => new Set(members.map(({ id }) => id)).size === members.length, 'ids must differ'),
-  /** The certificate of the shop's authority: DER, base64. */
+  /** The shop's CA certificate, as base64 DER. */
   authority: z.base64().min(1).max(4_096),
 });
 export type ClusterFile = z.output<typeof ClusterFile>;
 
-/** The file cannot be used; the message is one sentence for the user. */
+/** Unusable cluster file. The message is shown to the user. */
 export class ClusterFileError extends Error {
   override readonly name = 'ClusterFileError';
 }
 
-/** What such a file says of a shop. */
 export function clusterFileOf({ v, clusterId, shop, members, authority }: Founding): string {
   return `${JSON.stringify({ format: FORMAT, v, clusterId, shop, members, authority }, null, 2)}\n`;
 }
 
-/** Reads and checks it. Rejects with ClusterFileError: missing, not JSON, newer format, wrong shape. */
+/** Rejects with ClusterFileError if the file is missing, malformed or in an unsupported format. */
 export async function readClusterFile(path: string): Promise<ClusterFile> {
   let text: string;
   try {

@@ -1,4 +1,4 @@
-/** Machines are switched on and off, sleep and move; five of them, each on a computer of its own. */
+/** Workstations on separate hosts restart, sleep and change address. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
@@ -12,14 +12,11 @@ const ORDERS = [
   [1, 2, 3, 4, 5],
   [5, 3, 1, 4, 2],
 ] as const;
-/** Before and after what is measured there is load, too. */
+/** Duration of load before and after the measured event. */
 const BESIDE_MS = 1_500;
-/**
- * Milliseconds, far above what is printed and in docs/measurements.md: other programs on the machine share the blame,
- * and so do the processes that ask.
- */
+/** Limits in ms, far above typical results to allow for a busy machine. */
 const AT_MOST = { untilMajorityWrites: 15_000, quit: 3_000, slept: 5_000 };
-/** For what five processes on one machine do one after the other. */
+/** Allows for five processes sharing one machine. */
 const PATIENCE_MS = 60_000;
 
 const write = ({ workstation }: Pick<Computer, 'workstation'>, id: string) => workstation.adds(id);
@@ -32,7 +29,7 @@ async function leaderOf(computers: readonly Computer[]): Promise<Computer> {
   });
 }
 
-/** The longest time without a write that was acknowledged to clients elsewhere, while `act` was done, ms. */
+/** Returns the longest gap, in ms, between writes acknowledged by `others` while `act` runs. */
 async function pauseIn(others: readonly Computer[], act: () => Promise<unknown>) {
   const agents = others.map((computer, n) => computer.clients(n * 2, 2));
   await Promise.all(agents.map((agent) => agent.said(/"returned"/)));
@@ -53,7 +50,7 @@ async function pauseIn(others: readonly Computer[], act: () => Promise<unknown>)
 }
 
 describe.runIf(mayMakeNetworks)('five workstations', () => {
-  it('switched off and on together, in any order, work once the majority is there', async () => {
+  it("accept writes once a majority has restarted, in any order", async () => {
     const computers = await openShop();
     for (const order of ORDERS) {
       await Promise.all(computers.map(({ workstation }) => workstation.stop()));
@@ -67,12 +64,12 @@ describe.runIf(mayMakeNetworks)('five workstations', () => {
       });
       const ms = Math.round(performance.now() - began);
       await Promise.all(starts);
-      console.info(`switched on as ${order.join(', ')}: a write ${ms} ms after the third was there`);
+      console.info(`started in order ${order.join(', ')}: a write ${ms} ms after the third started`);
       expect(ms).toBeLessThan(AT_MOST.untilMajorityWrites);
     }
   });
 
-  it('hardly pause when the leader quits in good order, or its computer goes to sleep', async () => {
+  it("pause only briefly when the leader quits or sleeps", async () => {
     const computers = await openShop();
     const quits = await leaderOf(computers);
     const staying = computers.filter((one) => one !== quits);
@@ -98,10 +95,10 @@ describe.runIf(mayMakeNetworks)('five workstations', () => {
     );
   });
 
-  it('too few of them say for whom they wait, until one of those is back', async () => {
+  it("report which members they are waiting for until a majority is back", async () => {
     const computers = await openShop();
     const [first, second, ...off] = computers;
-    if (first === undefined || second === undefined) throw new Error('There are five.');
+    if (first === undefined || second === undefined) throw new Error('Expected five workstations.');
     await Promise.all(off.map((one) => one.kill('program', Math.random)));
     const waiting = async () => (await first.workstation.membership())?.waitingFor;
     await until('it waits', async () => (await waiting())?.names.length === 3);
@@ -114,8 +111,8 @@ describe.runIf(mayMakeNetworks)('five workstations', () => {
   });
 });
 
-describe.runIf(mayMakeNetworks)('three workstations that found each other', () => {
-  it('find one again that has another address, whether it was off meanwhile or not, and know it from then on', async () => {
+describe.runIf(mayMakeNetworks)("three workstations using discovery", () => {
+  it("find and record the new address of a member, whether it changed while stopped or running", async () => {
     const lan = network();
     const first = await founded(lan);
     const [second, moved] = (await computers(lan, [2, 3])) as [LanWorkstation, LanWorkstation];

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
 
-/** What this computer is called, short enough for a workstation's name and never empty. */
+/** Returns the host name, sanitised for use as a workstation name. Never empty. */
 export function computerName(): string {
   return (
     hostname()

@@ -1,13 +1,12 @@
-/** What is kept of a fault in the program. */
+/** Crash reports. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../shared/contract/message-of.ts';
 import { pidFileOf } from './run-node.ts';
 
 /**
- * For the last moment of a process: nothing in memory can be trusted any more, so it must end like a
- * killed one, and what is acknowledged is on disk. Keeps the details in the data directory for whoever
- * mends it, and returns the sentence that says so.
+ * Synchronously writes crash.txt and returns a message for the user. The caller must then exit without a
+ * clean shutdown: memory can no longer be trusted, and acknowledged writes are already on disk.
  */
 export function keepCrash(directory: string, cause: unknown): string {
   const file = join(directory, 'crash.txt');
@@ -19,7 +18,7 @@ export function keepCrash(directory: string, cause: unknown): string {
     if (readFileSync(pidFile, 'utf8').trim() === String(process.pid)) rmSync(pidFile);
     kept = ` Details are in ${file}.`;
   } catch {
-    // The disk may be the reason; the sentence goes out all the same.
+    // The disk may be the cause of the crash. Return the message anyway.
   }
   const [reason = ''] = messageOf(cause).split('\n');
   return `ended by a fault in the program (${reason}).${kept}`;

@@ -1,4 +1,4 @@
-/** The sample records, put through a real console socket into a workstation of one. */
+/** Loads the sample data into a single workstation over a real WebSocket. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { sampleShop } from '../shared/domain/sample.ts';
 import { fillShop } from './demo-fill.ts';
@@ -17,7 +17,7 @@ const sizes = () => {
 };
 const WHOLE = [8, 12, 40, 60];
 
-it('are all there afterwards, and nothing appears twice when it is done again', async () => {
+it("loads all records and is idempotent", async () => {
   const told: number[] = [];
   await fillShop(served.url, sampleShop(), {
     progress: (count) => Promise.resolve(void told.push(count)),
@@ -29,25 +29,25 @@ it('are all there afterwards, and nothing appears twice when it is done again', 
   expect(recordsOf(served)).toBe(before);
 });
 
-it('go on where they were interrupted', async () => {
+it("resumes after an interruption", async () => {
   const half = 100;
   await fillShop(served.url, sampleShop().slice(0, half));
   await fillShop(served.url, sampleShop(), { from: half });
   expect(sizes()).toEqual(WHOLE);
 });
 
-it('are asked for again where the outcome is not known', async () => {
+it("retries a command whose outcome is unknown", async () => {
   served.solo.failNext(new UnknownOutcome('nobody confirmed it in time'));
   await fillShop(served.url, sampleShop());
   expect(sizes()).toEqual(WHOLE);
 });
 
-it('leave a job of the same id alone that somebody made meanwhile: it is not started for them', async () => {
+it("does not start an existing job that has the same id", async () => {
   const commands = sampleShop();
   const taken = commands.find((command) => command.type === 'job.start');
-  if (taken === undefined) throw new Error('the sample has jobs that were started');
+  if (taken === undefined) throw new Error('expected a started job in the sample');
   const create = commands.find((command) => command.type === 'job.create' && command.id === taken.id);
-  if (create?.type !== 'job.create') throw new Error('each has been created');
+  if (create?.type !== 'job.create') throw new Error('expected a job.create command');
   const shelves = commands.filter(({ type }) => !type.startsWith('job.'));
   await fillShop(served.url, shelves);
   await served.solo.execute({ ...create, note: 'mine' });

@@ -1,4 +1,4 @@
-/** Puts commands into a shop through a workstation's console socket, as a person would. */
+/** Seeds a shop by sending commands over the UI's WebSocket. */
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { WebSocket } from 'ws';
@@ -14,7 +14,6 @@ const Reply = z.union([
 const Result = z.object({ ok: z.boolean() });
 const PASSING: ReadonlySet<string> = new Set(['unavailable', 'unknownOutcome']);
 
-/** The shop could not be filled. */
 export class FillError extends Error {
   override readonly name = 'FillError';
 }
@@ -22,19 +21,18 @@ export class FillError extends Error {
 const PATIENCE_MS = 30_000;
 
 export type FillOptions = Readonly<{
-  /** How many of the commands are in already. */
+  /** Number of commands already applied. */
   from?: number;
-  /** Whose doing it is told to be. */
+  /** The operator that the commands are attributed to. */
   operator?: string;
-  /** Told after each command how many are in. */
+  /** Called after each command with the number applied so far. */
   progress?: (count: number) => Promise<void>;
 }>;
 
 /**
- * Carries the commands out one after the other. It may be interrupted and run again at any later time:
- * keys make a repeated command harmless while they are remembered, and afterwards the ids do.
- * A record that is there already under its id is left as it is, with all that would follow for it.
- * @param url the workstation's console, `http://host:port`
+ * Runs the commands in order. Safe to rerun: idempotency keys deduplicate recent commands, and record IDs
+ * deduplicate older ones. If a record already exists, its remaining commands are skipped.
+ * @param url the workstation's `http://host:port`
  */
 export async function fillShop(
   url: string,
@@ -56,13 +54,13 @@ export async function fillShop(
   }
 }
 
-/** `job.start J-0001` and `job.create J-0001` are about the same record. */
+/** Gives `job.start J-0001` and `job.create J-0001` the same key. */
 function recordOf(command: CommandInput): string {
   const { id } = command as { id?: string };
   return `${command.type.split('.')[0] ?? ''} ${id ?? ''}`;
 }
 
-/** A workstation that is just starting answers a moment later. */
+/** Retries, because the workstation may still be starting. */
 async function connect(url: string): Promise<WebSocket> {
   const address = `${url.replace(/^http/, 'ws')}/console`;
   for (const end = performance.now() + PATIENCE_MS; ;) {
@@ -77,20 +75,20 @@ async function connect(url: string): Promise<WebSocket> {
   }
 }
 
-/** Whether it was carried out; false: the shop's rules refused it. */
+/** Returns false if the command was refused. */
 async function execute(
   socket: WebSocket,
   id: number,
   command: CommandInput,
   operator: string | undefined,
 ): Promise<boolean> {
-  // Of its contents, so that another version's sample under the same number is another command.
+  // Hash the command so that sample data from another version gets different keys.
   const digest = createHash('sha256').update(JSON.stringify(command)).digest('hex').slice(0, 16);
   const key = `sample-${String(id).padStart(6, '0')}-${digest}`;
   for (const end = performance.now() + PATIENCE_MS; ;) {
     const reply = await call(socket, id, 'execute', { key, command, operator });
     if ('result' in reply) return Result.parse(reply.result).ok;
-    // The first leader may not be there yet; the same key again is safe.
+    // There may be no leader yet. Retrying with the same key is safe.
     if (!PASSING.has(reply.error.code) || performance.now() > end) {
       throw new FillError(`a record was rejected: ${reply.error.message}`);
     }

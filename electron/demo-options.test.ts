@@ -10,7 +10,7 @@ it.each([
   ['--fresh --empty', { fresh: true, empty: true }],
   ['--only 2', { only: 2 }],
   ['--only=3', { only: 3 }],
-])('takes "%s"', (line, options) => {
+])("parses \"%s\"", (line, options) => {
   expect(parseDemoOptions(line.split(' ').filter(Boolean))).toEqual({ ...PLAIN, ...options });
 });
 
@@ -20,11 +20,11 @@ it.each([
   ['--only 1 --fresh', "cannot be used with option '--fresh'"],
   ['--fresh=yes', "Unknown option '--fresh=yes'"],
   ['2', 'Too many arguments'],
-])('refuses "%s" in a sentence', (line, sentence) => {
+])("rejects \"%s\"", (line, sentence) => {
   expect(() => parseDemoOptions(line.split(' '))).toThrow(sentence);
 });
 
-it('takes other ports where it is told to', () => {
+it("reads ports from PRINTRAFT_DEMO_PORTS", () => {
   const ports = (given: string) => parseDemoOptions([], { PRINTRAFT_DEMO_PORTS: given }).ports;
   expect(ports('25100,27100')).toEqual({ http: 25100, link: 27100 });
   expect(ports('')).toEqual(PLAIN.ports);

@@ -1,4 +1,4 @@
-/** The demo's shop on disk: `.demo` with its cluster file, three data directories, and how far it is filled. */
+/** The `.demo` directory: a cluster file, three data directories and the seeding progress. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { lockDirectory } from './storage/lock.ts';
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 export const NUMBERS = [1, 2, 3] as const;
 
-/** The demo cannot go on; the message is one sentence. */
+/** A fatal demo error. The message is shown to the user. */
 export class DemoError extends Error {
   override readonly name = 'DemoError';
 }
@@ -20,7 +20,7 @@ export class DemoError extends Error {
 export class DemoShop {
   readonly clusterFile: string;
   readonly #root: string;
-  /** Present until the sample records are all in; holds how many commands are. */
+  /** Holds the number of sample commands applied. Deleted when seeding completes. */
   readonly #filling: string;
 
   constructor(root: string) {
@@ -47,8 +47,8 @@ export class DemoShop {
   }
 
   /**
-   * Lays out the three directories and the file from which each writes the identical first log entry.
-   * The file comes last: it is there only when everything else is.
+   * Provisions the three data directories and the cluster file. The file is written last, so it marks a
+   * complete shop.
    */
   async create(ports: { http: number; link: number }, filled: boolean): Promise<void> {
     const host = '127.0.0.1';
@@ -77,7 +77,7 @@ export class DemoShop {
     await rm(this.#root, { recursive: true, force: true });
   }
 
-  /** Rejects with DemoError if that workstation runs already. */
+  /** Rejects with DemoError if the workstation is running. */
   async assertStopped(number: number): Promise<void> {
     if (!existsSync(this.directory(number))) return;
     try {
@@ -93,7 +93,10 @@ export class DemoShop {
     }
   }
 
-  /** Rejects with DemoError where a workstation would come back under its old name without its records. */
+  /**
+   * Rejects with DemoError if the workstation's data is missing, since it must not restart empty under its
+   * old ID.
+   */
   async assertPresent(number: number): Promise<void> {
     if ((await readBelonging(this.directory(number))) !== null) return;
     throw new DemoError(
@@ -101,7 +104,7 @@ export class DemoShop {
     );
   }
 
-  /** How many of the sample commands are in; null: nothing is to be filled in. */
+  /** Returns the number of sample commands applied, or null if no seeding is pending. */
   async filled(): Promise<number | null> {
     const text = await readFile(this.#filling, 'utf8').catch(() => null);
     return text === null ? null : Number.parseInt(text, 10) || 0;

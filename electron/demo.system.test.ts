@@ -1,4 +1,4 @@
-/** `npm run demo` as somebody at a terminal meets it: real processes in a folder and on ports of their own. */
+/** Runs `npm run demo` as real processes, with its own directory and ports. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { once } from 'node:events';
@@ -20,7 +20,7 @@ type Demo = Readonly<{
   pid: (number: number) => Promise<number>;
 }>;
 
-/** The first of three ports for consoles, and ten behind it of three for links, none of which anybody uses. */
+/** Finds a port p such that p to p+2 (HTTP) and p+10 to p+12 (peers) are free. */
 async function firstPort(): Promise<number> {
   for (;;) {
     const [first = 0] = await freePorts(1);
@@ -41,7 +41,7 @@ async function demo(): Promise<Demo> {
       try {
         if (left !== null) process.kill(left, 'SIGKILL');
       } catch {
-        // Gone already.
+        // Already exited.
       }
     }
   });
@@ -70,10 +70,10 @@ async function sentenceOf(entry: RunningEntry): Promise<string> {
 }
 
 const READY = /Press Ctrl-C to stop/;
-/** Until three workstations run and the sample records are in, one after the other, on a machine with much else to do. */
+/** Time to start three workstations and seed them on a busy machine. */
 const READY_MS = 120_000;
 
-it('shows a filled shop, goes on without a killed workstation, and --only brings that one back', async () => {
+it("seeds a shop, survives a killed workstation and restarts it with --only", async () => {
   const { run, url, pid, cwd } = await demo();
   const first = run();
   await first.said(READY, READY_MS);
@@ -116,7 +116,7 @@ it('shows a filled shop, goes on without a killed workstation, and --only brings
   expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
 });
 
-it('goes on with the sample records where an interruption stopped it, and nothing is there twice', async () => {
+it("resumes interrupted seeding without duplicates", async () => {
   const { run, url, cwd } = await demo();
   const first = run();
   const progress = async () => Number(await readFile(join(cwd, '.demo', 'filling'), 'utf8').catch(() => '0'));
@@ -131,7 +131,7 @@ it('goes on with the sample records where an interruption stopped it, and nothin
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 });
 
-it('says which port is taken, and for whom, and starts nobody', async () => {
+it("reports a port conflict and starts nothing", async () => {
   const { run, http, cwd } = await demo();
   const server = createServer().listen(http + 1, '127.0.0.1');
   await once(server, 'listening');
@@ -143,7 +143,7 @@ it('says which port is taken, and for whom, and starts nobody', async () => {
   for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
 });
 
-it('never brings a workstation back under its name without its records', async () => {
+it("refuses to restart a workstation whose data is missing", async () => {
   const { run, cwd } = await demo();
   const first = run('--empty');
   await first.said(READY, READY_MS);
@@ -158,7 +158,7 @@ it('never brings a workstation back under its name without its records', async (
 it.each([
   { args: ['--quick'], says: "Unknown option '--quick'. See --help." },
   { args: ['--only', '1'], says: 'There is no demo shop in .demo yet. Run without --only to create one.' },
-])('answers $args in a sentence', async ({ args, says }) => {
+])("rejects $args with a one-line error", async ({ args, says }) => {
   const { run, cwd } = await demo();
   expect(await sentenceOf(run(...args))).toBe(says);
   expect(existsSync(join(cwd, '.demo'))).toBe(false);

@@ -1,6 +1,6 @@
 /**
- * `npm run demo`: a shop of three workstations on this machine, each its own process. Never starts a
- * child again by itself, runs while one lives, and stops on Ctrl-C what it started.
+ * `npm run demo`: runs three workstations as child processes. It never restarts a child, runs until all have
+ * exited, and stops them on Ctrl-C.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -50,7 +50,7 @@ async function main(): Promise<void> {
   say('Press Ctrl-C to stop.');
 }
 
-/** Everything that can be in the way is found before anything is started. */
+/** Checks all preconditions before anything is started. */
 async function prepare(
   shop: DemoShop,
   options: DemoOptions,
@@ -94,7 +94,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   const entry = fileURLToPath(new URL('./headless.js', import.meta.url));
   const args = ['--data', shop.directory(number), '--cluster', shop.clusterFile, '--node', shop.idOf(number)];
   args.push('--http', formatAddress(http), '--link', formatAddress(link));
-  // stderr is inherited: a workstation goes on, and can speak, when this process is killed.
+  // Inherit stderr so that the child can still log if this process is killed.
   const child = spawn(process.execPath, [entry, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -104,7 +104,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   return { number, url: `http://${formatAddress(http)}`, child };
 }
 
-/** Whether it came to answer; false if it ended before. It says one line when it does. */
+/** Resolves true when the child prints its ready line, or false if it exits first. */
 function answers({ child }: Started): Promise<boolean> {
   return new Promise((done) => {
     child.stdout?.once('data', () => done(true));
@@ -112,7 +112,7 @@ function answers({ child }: Started): Promise<boolean> {
   });
 }
 
-/** Puts in what is missing of the sample records; an interruption is made good for at the next start. */
+/** Loads any remaining sample data. If interrupted, the next start resumes it. */
 async function fill(shop: DemoShop, url: string): Promise<void> {
   const from = await shop.filled();
   if (from === null) return;

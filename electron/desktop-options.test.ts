@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { parseDesktopArguments } from './desktop-options.ts';
 
-it('flags of the app are found among those of Chromium', () => {
+it("finds app flags among Chromium switches", () => {
   const argv = ['--no-sandbox', '--data', 'd', '--hidden', '--name=Office', '--inspect=0'];
   expect(parseDesktopArguments(argv)).toMatchObject({ data: 'd', name: 'Office', hidden: true });
 });
 
-it('a link is none of them, whatever it looks like', () => {
+it("does not parse options after the -- that precedes a deep link", () => {
   const argv = ['--data', 'd', '--', 'printraft://join/PR1-0', '--hidden', '--data', 'elsewhere'];
   expect(parseDesktopArguments(argv)).toMatchObject({ data: 'd', hidden: false });
 });

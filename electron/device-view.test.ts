@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { forDevices } from './device-view.ts';
 import { createSolo } from './testing/solo.ts';
 
-it('a device works with the records, and does not change who belongs to the shop', async () => {
+it("lets a device edit records but not membership", async () => {
   const solo = createSolo();
   const seen = forDevices(solo);
   await seen.execute({ type: 'printer.create', id: 'MK4', maker: 'Prusa', model: 'MK4', note: '' });

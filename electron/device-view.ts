@@ -1,6 +1,6 @@
 /**
- * The workstation as devices on the LAN have it: they work with the records. Who belongs to the shop is changed at
- * a workstation itself, where somebody can be seen doing it.
+ * Restricts a workstation for LAN devices: they can edit records, but membership changes require physical
+ * access to a workstation.
  */
 import { refusedBy } from '../shared/contract/membership.ts';
 import { memberSaid } from '../shared/contract/membership-words.ts';

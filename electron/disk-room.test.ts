@@ -5,7 +5,7 @@ import { emptyPlace } from './testing/place.ts';
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-it('a disk that fills up is told of, and no more once there is room; it is looked at now and then', async () => {
+it("warns while free space is low, checking at most once per interval", async () => {
   let bytes = LOW_BYTES;
   let at = 0;
   let looks = 0;
@@ -32,7 +32,7 @@ it('a disk that fills up is told of, and no more once there is room; it is looke
   expect(await later(-1)).toEqual([]);
 });
 
-it('a folder that is gone is told of', async () => {
+it("warns if the directory is missing", async () => {
   const room = watchRoom(join(await emptyPlace(), 'log'));
   await expect.poll(room).toEqual([{ code: 'folderGone' }]);
 });

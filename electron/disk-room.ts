@@ -1,16 +1,19 @@
-/** Whether the disk that holds the records is about to be full, on which a workstation stops, or they are not there any more. */
+/**
+ * Warns if the data disk is nearly full (a full disk stops the workstation) or the data directory has
+ * disappeared.
+ */
 import type { Finding } from '../shared/contract/health.ts';
 import { errorCode } from './storage/errors.ts';
 import { freeBytes, type FreeBytes } from './storage/reserve.ts';
 
-/** Of weeks of a shop's log; and enough that an update still finds room. */
+/** Enough for weeks of log and for installing an update. */
 export const LOW_BYTES = 256 * 1024 * 1024;
-/** So often it is looked at, as long as anybody asks. */
+/** Minimum time between checks. */
 export const LOOK_MS = 30_000;
 
 /**
- * What to say about it when asked: what was found the last time. Asking has it looked at again, if that is long ago;
- * so there is nothing to be stopped.
+ * Returns a getter for the latest warnings. Calling it refreshes a stale result in the background, so there
+ * is no timer to stop.
  */
 export function watchRoom(
   directory: string,
@@ -24,7 +27,8 @@ export function watchRoom(
       const bytes = await free(directory);
       found = bytes < LOW_BYTES ? [{ code: 'diskLow', freeBytes: bytes }] : [];
     } catch (cause) {
-      // A file that is open takes writes although it was removed. Of all else, whoever writes there will tell.
+      // Writes to an open file succeed even after it is deleted, so report that here. Other errors surface on
+      // write.
       found = errorCode(cause) === 'ENOENT' ? [{ code: 'folderGone' }] : [];
     }
   };

@@ -1,14 +1,14 @@
-/** Every orderly end of a process waits for its threads, and one that waits for a disk may never come back. */
+/** A normal exit joins the worker threads, so it hangs if one is blocked on the disk. */
 import type { Logger } from './logging/logger.ts';
 
-/** How long an end may wait for the disk, ms. */
+/** Maximum time that shutdown waits for the disk. */
 export const DISK_WAIT_MS = 5_000;
 
-/** Whether a request to the file system is under way. */
+/** Whether a file system request is in flight. */
 export const waitsForDisk = (): boolean =>
   process.getActiveResourcesInfo().some((kind) => kind.startsWith('FSReq'));
 
-/** Ends the process without waiting for anything. */
+/** Kills the process without waiting for pending I/O. */
 export function abandonDisk(log: Logger): void {
   log.fatal('The disk is not responding; exiting without waiting for it.');
   process.kill(process.pid, 'SIGKILL');

@@ -1,4 +1,4 @@
-/** A workstation whose records came to differ, as a memory that flips a bit can have it, finds out and mends itself. */
+/** A workstation whose state has diverged, for example through a bit flip, detects it and recovers. */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -8,14 +8,14 @@ import { Client } from './testing/load/client.ts';
 import { startShop } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
 
-/** Every so many entries the workstations compare (`Timing.digestEntries`). */
+/** Number of entries between digest comparisons. */
 const DIGEST_ENTRIES = 1_024;
 const WRITERS = 16;
 
-it('one of three gets its records anew from the others, while these go on', async () => {
+it("a diverged node resyncs from the other two while they keep serving", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
-  /** On the first and the second. */
+  /** Writes through workstations 1 and 2. */
   const write = (name: string, count: number) =>
     Promise.all(
       Array.from({ length: WRITERS }, async (_, writer) => {
@@ -33,7 +33,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
   await shop.start(3);
   await write('w2', 2 * DIGEST_ENTRIES);
 
-  await until('a look at what differs', () => Promise.resolve(/no longer matched/.test(shop.stderr(3))));
+  await until('the divergence to be detected', () => Promise.resolve(/no longer matched/.test(shop.stderr(3))));
   const shown = async (number: number) => {
     const client = new Client(shop.url(number));
     try {
@@ -42,7 +42,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
       client.close();
     }
   };
-  await until('the same everywhere', async () => {
+  await until('identical state', async () => {
     const [first, third] = [await shown(1), await shown(3)];
     return (
       third.kind === 'answered' && third.status === 200 && JSON.stringify(first) === JSON.stringify(third)
@@ -51,7 +51,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
   expect(await readdir(join(recordsOf(shop.directory(3)), 'diverged'))).not.toEqual([]);
   expect(shop.isRunning(3)).toBe(true);
 
-  // The same again: it would go on like that, so it ends and says so; the others go on.
+  // A second divergence suggests faulty hardware, so the node exits with an error.
   await shop.kill(3, 'SIGTERM');
   await alter(recordsOf(shop.directory(3)));
   await shop.start(3);
@@ -60,7 +60,7 @@ it('one of three gets its records anew from the others, while these go on', asyn
   expect(shop.stderr(3)).toMatch(/twice within a day\. This points to faulty memory/);
 });
 
-/** Rewrites the log so that one change in it says something else; all checksums are in order. */
+/** Alters commands in the log while keeping all checksums valid. */
 async function alter(records: string): Promise<void> {
   const storage = await openStorage(records);
   const { hardState, entries } = storage.opened;

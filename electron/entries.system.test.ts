@@ -1,4 +1,4 @@
-/** `npm start` and `npm run node` as somebody at a terminal meets them: real processes, directories and ports. */
+/** Tests `npm start` and `npm run node` with real processes, directories and ports. */
 import { existsSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { createServer, connect } from 'node:net';
@@ -17,7 +17,7 @@ import { WINDOWLESS } from './testing/windowless.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
-/** Two free ports as arguments. */
+/** Allocates two free ports and the flags for them. */
 async function places() {
   const [http, link] = (await freePorts(2)) as [number, number];
   return { http, link, url: `http://${at(http)}`, args: ['--http', at(http), '--link', at(link)] };
@@ -28,7 +28,7 @@ async function printers(url: string): Promise<unknown> {
   return response.json();
 }
 
-/** It ends by itself, saying one sentence and nothing else. */
+/** Asserts that the process exits with 1 and a one-line error, and returns that line. */
 async function sentenceOf(entry: RunningEntry): Promise<string> {
   const { code } = await entry.ended;
   expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
@@ -57,7 +57,7 @@ async function manage(url: string, action: object): Promise<number> {
 const founding = (shop: string) => ({ action: 'found', shop, name: 'Office' });
 
 describe('npm start without a window', () => {
-  it('keeps to PRINTRAFT_DATA, says where it is, founds a shop once asked, and has its records after a restart', async () => {
+  it("uses PRINTRAFT_DATA, prints its URL, creates a shop on request and keeps its data across a restart", async () => {
     const data = join(await emptyPlace(), 'deep', 'data');
     const { url, args } = await places();
     const first = started('start', args, { env: { ...WINDOWLESS, PRINTRAFT_DATA: data } });
@@ -78,7 +78,7 @@ describe('npm start without a window', () => {
     expect(await printers(url)).toMatchObject([{ id: 'MK4S-1' }]);
   });
 
-  it('keeps what was acknowledged through kill -9', async () => {
+  it("keeps acknowledged writes after kill -9", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const first = started('start', ['--data', data, '--found', 'A', ...args], { env: WINDOWLESS });
@@ -90,7 +90,7 @@ describe('npm start without a window', () => {
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('XL-1'));
   });
 
-  it('goes on in a shop whatever its name, and helps', async () => {
+  it("resumes an existing shop and supports --help", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const founder = started('headless', ['--data', data, '--found', 'Northside', ...args]);
@@ -108,7 +108,7 @@ describe('npm start without a window', () => {
 });
 
 describe('npm run node', () => {
-  it('without a shop answers 503 with the reason and how to found one', async () => {
+  it("returns 503 with a reason until it has a shop", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const node = started('headless', ['--data', data, ...args]);
@@ -124,7 +124,7 @@ describe('npm run node', () => {
     expect(existsSync(join(data, 'records'))).toBe(false);
   });
 
-  it('founds one shop where it is asked for several at once, and to start over', async () => {
+  it("creates exactly one shop under concurrent create and start-over requests", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const node = started('headless', ['--data', data, ...args]);
@@ -134,7 +134,7 @@ describe('npm run node', () => {
     const asked = ['A', 'B', 'C'].map((shop) => manage(url, founding(shop)));
     await Promise.race([
       ...asked,
-      until('a directory in the making', () => existsSync(join(data, 'identity'))),
+      until('the identity directory', () => existsSync(join(data, 'identity'))),
     ]);
     await manage(url, { action: 'startOver' });
     expect((await Promise.all(asked)).toSorted()).toEqual([200, 409, 409]);
@@ -144,7 +144,7 @@ describe('npm run node', () => {
     await until('the printer', async () => JSON.stringify(await printers(url)).includes('P1'));
   });
 
-  it('finishes starting over where a crash has cut that off', async () => {
+  it("completes a start-over that a crash interrupted", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const founder = started('headless', ['--data', data, '--found', 'Northside', ...args]);
@@ -158,7 +158,7 @@ describe('npm run node', () => {
     expect((await readdir(join(data, asides[0]!))).toSorted()).toEqual(['identity', 'records', 'shop.json']);
   });
 
-  it('founds a shop once, goes on in it, and never mistakes it for another', async () => {
+  it("resumes with the same --found name and rejects a different one", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const found = (name: string) => started('headless', ['--data', data, '--found', name, ...args]);
@@ -188,8 +188,8 @@ describe('npm run node', () => {
   });
 });
 
-describe('a data directory', () => {
-  it('is for one process: the second says which one has it', async () => {
+describe("data directory", () => {
+  it("rejects a second process and names the lock holder", async () => {
     const data = await emptyPlace();
     const one = await places();
     const first = started('headless', ['--data', data, '--found', 'A', ...one.args]);
@@ -213,13 +213,13 @@ describe('a data directory', () => {
 
   it.each([
     { name: 'not JSON', text: '{"format":3,', says: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'of another shape', text: '{"format":3,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'malformed', text: '{"format":3,"node":7}', says: /shop\.json is damaged at node: .*\.$/ },
     {
-      name: 'of a newer program',
+      name: 'from a newer version',
       text: '{"format":4}',
       says: /newer version of PrintRaft: please update this workstation\.$/,
     },
-  ])('whose shop.json is $name stays as it is', async ({ text, says }) => {
+  ])("is left untouched if shop.json is $name", async ({ text, says }) => {
     const data = await emptyPlace();
     await writeFile(join(data, 'shop.json'), text);
     const before = await contentsOf(data);
@@ -229,7 +229,7 @@ describe('a data directory', () => {
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });
 
-  it('with records of a newer format stays as it is', async () => {
+  it("is left untouched if its records have a newer format", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
@@ -245,7 +245,7 @@ describe('a data directory', () => {
     expect(await contentsOf(data)).toEqual(before);
   });
 
-  it('with a damaged byte goes on with what is left where nobody else has the records, and says so', async () => {
+  it("recovers the intact prefix of a corrupt log in a single-node shop and warns", async () => {
     const data = await emptyPlace();
     const { url, args } = await places();
     const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
@@ -270,7 +270,7 @@ describe('a data directory', () => {
     expect(healed.stderr).toBe('');
   });
 
-  it('whose shop.json is gone is not taken for a new one: no shop is founded over its records (edge case 21)', async () => {
+  it("is not overwritten with a new shop if shop.json is missing", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
@@ -284,7 +284,7 @@ describe('a data directory', () => {
     expect(await contentsOf(data)).toEqual(before);
   });
 
-  it('with records of another shop is not served as if they were its own', async () => {
+  it("is rejected if its records belong to another shop", async () => {
     const [own, foreign] = [await emptyPlace(), await emptyPlace()];
     const { args } = await places();
     for (const [data, name] of [
@@ -302,7 +302,7 @@ describe('a data directory', () => {
     );
   });
 
-  it('whose records are gone is not taken for a new one', async () => {
+  it("is not treated as new if its records are missing", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const writer = started('headless', ['--data', data, '--found', 'A', ...args]);
@@ -315,8 +315,8 @@ describe('a data directory', () => {
   });
 });
 
-describe('a port', () => {
-  it('for the console that is taken: says which, and founds nothing', async () => {
+describe("ports", () => {
+  it("reports a busy HTTP port and creates no shop", async () => {
     const data = await emptyPlace();
     const taken = await takePort();
     const [link] = await freePorts(1);
@@ -327,7 +327,7 @@ describe('a port', () => {
     expect(await contentsOf(data)).toEqual(new Map());
   });
 
-  it('for links that was asked for and is taken: says which, and founds nothing', async () => {
+  it("reports a busy --link port and creates no shop", async () => {
     const data = await emptyPlace();
     const taken = await takePort();
     const [http] = await freePorts(1);
@@ -338,8 +338,8 @@ describe('a port', () => {
     expect(await contentsOf(data)).toEqual(new Map());
   });
 
-  it('for links that nobody asked for is the next free one', async () => {
-    // Taken by this test, or by somebody else already: both will do.
+  it("uses the next free peer port if the default is busy", async () => {
+    // It does not matter whether this test or another process holds the port.
     await takePort(7100).catch(() => undefined);
     const data = await emptyPlace();
     const [http] = await freePorts(1);
@@ -356,7 +356,7 @@ describe('a port', () => {
   });
 
   it.each(['0.0.0.0', 'example.org'])(
-    'for the console on %s is refused, since it is not encrypted',
+    "refuses to serve unencrypted HTTP on %s",
     async (host) => {
       const data = await emptyPlace();
       const [own, other] = await freePorts(2);
@@ -368,7 +368,7 @@ describe('a port', () => {
     },
   );
 
-  it('for links may be on every address, since they are encrypted', async () => {
+  it("allows the encrypted peer port on all interfaces", async () => {
     const data = await emptyPlace();
     const [http, link] = await freePorts(2);
     const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', `0.0.0.0:${link!}`];
@@ -376,8 +376,8 @@ describe('a port', () => {
   });
 });
 
-describe('an identity', () => {
-  it('that is gone is not made anew, and nobody else’s is taken', async () => {
+describe("node identity", () => {
+  it("fails startup if it is missing or belongs to another node", async () => {
     const [data, other] = [await emptyPlace(), await emptyPlace()];
     const { args } = await places();
     for (const place of [data, other]) {
@@ -395,10 +395,10 @@ describe('an identity', () => {
     );
   });
 
-  it('that is put back from a backup does not lock the only workstation out for good', async () => {
+  it("does not permanently lock out a sole workstation when restored from a backup", async () => {
     const [data, backup] = [await emptyPlace(), await emptyPlace()];
     const identity = join(data, 'identity');
-    /** Runs it on other ports until its health says that. */
+    /** Runs the node on new ports until its health contains the expected text. */
     const run = async (says: (http: number) => string, ...more: readonly string[]) => {
       const { args, url, http } = await places();
       const node = started('headless', ['--data', data, ...more, ...args]);
@@ -407,7 +407,7 @@ describe('an identity', () => {
       await until(says(http), async () => (await health()).includes(says(http)));
       await node.kill('SIGTERM');
     };
-    // This port is told as the log has it, which hears of it together with the boot.
+    // The reported port comes from the log, where it is committed together with the boot counter.
     const hasArrived = (http: number) => `"port":${http}`;
     await run(hasArrived, '--found', 'A');
     await cp(identity, backup, { recursive: true });
@@ -417,7 +417,7 @@ describe('an identity', () => {
     await run(hasArrived);
   });
 
-  it('counts its boots, and is its user’s alone', async () => {
+  it("counts boots and is readable only by its owner", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const file = join(data, 'identity', 'node.json');
@@ -434,7 +434,7 @@ describe('an identity', () => {
   });
 });
 
-describe('a cluster file', () => {
+describe("cluster file", () => {
   const member = (id: string, http: number, link: number) => ({
     id,
     name: id,
@@ -457,7 +457,7 @@ describe('a cluster file', () => {
     return { path, data, http: a };
   }
 
-  it('says where its members listen, so that no port needs to be given', async () => {
+  it("supplies the listen addresses", async () => {
     const { path, data, http } = await clusterFile();
     const first = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
     await first.said(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
@@ -466,14 +466,14 @@ describe('a cluster file', () => {
     await withoutFile.said(new RegExp(`^Two · http://127\\.0\\.0\\.1:${http}\\n$`));
   });
 
-  it('must name this member', async () => {
+  it("must list this node", async () => {
     const { path, data } = await clusterFile();
     const node = started('headless', ['--data', data, '--cluster', path, '--node', 'c']);
     expect(await sentenceOf(node)).toBe(`${path} has no member "c"; its members are a, b.`);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
   });
 
-  it('must be the one that the directory was founded from', async () => {
+  it("must match the one that the directory was created from", async () => {
     const { path, data } = await clusterFile();
     const first = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
     await first.said(/Two · /);
@@ -499,23 +499,23 @@ describe('a cluster file', () => {
       change: { format: 2 },
       says: /is from an earlier version of PrintRaft/,
     },
-  ])('that $name is refused in a sentence', async ({ change, says }) => {
+  ])("is rejected if it $name", async ({ change, says }) => {
     const { path, data } = await clusterFile(change);
     const node = started('headless', ['--data', data, '--cluster', path, '--node', 'a']);
     expect(await sentenceOf(node)).toMatch(says);
     expect(existsSync(join(data, 'shop.json'))).toBe(false);
   });
 
-  it('that is not there is refused in a sentence', async () => {
+  it("is rejected if it is missing", async () => {
     const path = join(await emptyPlace(), 'none.json');
     const node = started('headless', ['--data', `${path}.data`, '--cluster', path, '--node', 'a']);
     expect(await sentenceOf(node)).toBe(`The cluster file ${path} cannot be read: there is no such file.`);
   });
 });
 
-describe('the end of a workstation', () => {
+describe("shutdown", () => {
   it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
-    'by %s takes less than 3 s, with a console and a connection open, and leaves no pid behind',
+    "takes under 3 s on %s with open connections and removes the PID file",
     async (signal) => {
       const data = await emptyPlace();
       const { http, url, args } = await places();
@@ -528,7 +528,7 @@ describe('the end of a workstation', () => {
       const console = new WebSocket(`ws://${at(http)}/console`, { origin: url });
       await once(console, 'open');
       const begun = performance.now();
-      // As a terminal and npm both send it.
+      // Both the terminal and npm send the signal.
       node.signal(signal);
       node.signal(signal);
       expect(await node.ended).toEqual({ code: 0, signal: null });
@@ -539,7 +539,7 @@ describe('the end of a workstation', () => {
     },
   );
 
-  it('by a signal while it is still starting is as clean', async () => {
+  it("is clean if the signal arrives during startup", async () => {
     const data = await emptyPlace();
     const { args } = await places();
     const node = started('headless', ['--data', data, '--found', 'A', ...args]);
@@ -552,7 +552,7 @@ describe('the end of a workstation', () => {
   it.each([
     ['an exception', 'throw new TypeError("boom")'],
     ['a rejection', 'void Promise.reject(new TypeError("boom"))'],
-  ])('by %s that nobody expected is one sentence, with the details in a file', async (_name, fault) => {
+  ])("prints one line and writes a crash report if %s is unhandled", async (_name, fault) => {
     const data = await emptyPlace();
     const { args } = await places();
     const trap = `data:text/javascript,process.on('SIGUSR2',()=>{${fault}})`;

@@ -1,11 +1,11 @@
-/** Why the system does not let a file be read or written. Pure. */
+/** User-facing descriptions of file system errors. Pure. */
 import type { Words } from '../shared/words/words.ts';
 
 const REASONS = {
   ENOENT: 'missing',
   ENOTDIR: 'throughFile',
   EISDIR: 'folder',
-  // Of `write-beside.ts`: there is something that must not be replaced by a file.
+  // From `atomic-write.ts`: the target exists and is not a regular file.
   NOFILE: 'noFile',
   ENAMETOOLONG: 'longName',
   EINVAL: 'badName',
@@ -22,10 +22,10 @@ const REASONS = {
 
 const isKnown = (code: string): code is keyof typeof REASONS => Object.hasOwn(REASONS, code);
 
-/** To stand in a sentence: `the disk is full`; null for no error of the system's. */
+/** Returns a clause such as `the disk is full`, or null if `cause` is not a system error. */
 export function fileTrouble({ t }: Pick<Words, 't'>, cause: unknown): string | null {
   const code = cause instanceof Error && 'code' in cause ? cause.code : null;
-  // Node's own errors, such as ERR_INVALID_ARG_TYPE, are faults of whoever called it.
+  // Node's own codes, such as ERR_INVALID_ARG_TYPE, indicate a bug in the caller.
   if (typeof code !== 'string' || code.startsWith('ERR_')) return null;
   return isKnown(code) ? t(`desktop.why.${REASONS[code]}`) : t('desktop.why.other', { code });
 }

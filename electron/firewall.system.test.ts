@@ -1,23 +1,23 @@
-/** A workstation that nobody can reach, as behind a firewall, on a network of the test's own. */
+/** A workstation behind a firewall, on a virtual network. */
 import { expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
 import { belongs, computers, founded, invitation, network } from './testing/lan-people.ts';
 import { until } from './testing/until.ts';
 
 const LINK_PORT = 7100;
-/** For a program that starts, joins and is tried by another one, on a busy machine. */
+/** Time to start, join and be probed on a busy machine. */
 const PATIENCE_MS = 60_000;
 
 it.runIf(mayMakeNetworks)(
-  'a workstation that nobody can reach says so until that ends, and works through the connections that it opens itself',
+  "a firewalled workstation works over outbound connections and warns until it is reachable",
   async () => {
     const lan = network();
     const first = await founded(lan);
-    // Whoever tries this address of the other one reaches itself.
+    // Both hosts get the same Docker address, so dialling the peer there reaches the caller itself.
     first.host.installDocker();
     const text = await invitation(first, 'invitation');
     const [shut] = await computers(lan, [2]);
-    if (shut === undefined) throw new Error('There is one.');
+    if (shut === undefined) throw new Error('Expected one workstation.');
     shut.host.installDocker();
     shut.host.shut(LINK_PORT);
     shut.start('--join', text, '--name', 'Laser-PC');
@@ -28,6 +28,6 @@ it.runIf(mayMakeNetworks)(
     expect(await shut.adds('P-1')).toBe(true);
     expect(await first.findings()).toEqual([]);
     shut.host.reopen(LINK_PORT);
-    await until('it says so no more', async () => (await shut.findings()).length === 0, PATIENCE_MS);
+    await until('the warning to clear', async () => (await shut.findings()).length === 0, PATIENCE_MS);
   },
 );

@@ -42,8 +42,8 @@ describe('createProgram', () => {
   });
 });
 
-describe('addresses', () => {
-  it('are read back as they were written', () => {
+describe("parseAddress", () => {
+  it("round-trips any address", () => {
     const host = fc.oneof(fc.constantFrom('127.0.0.1', 'localhost', '::1', 'fe80::1'), fc.domain());
     fc.assert(
       fc.property(host, fc.nat(65_535), (name, port) => {
@@ -53,7 +53,7 @@ describe('addresses', () => {
     );
   });
 
-  it('are refused by the name under which they were given', () => {
+  it("names the flag or variable in its error", () => {
     expect(sentenceOf(() => parseAddress('PRINTRAFT_HTTP', 'here'))).toBe(
       'PRINTRAFT_HTTP must be HOST:PORT with a port up to 65535, not "here".',
     );

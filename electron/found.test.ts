@@ -19,13 +19,13 @@ afterEach(() => rm(directory, { recursive: true }));
 const place = (port: number) => ({ host: '127.0.0.1', port });
 const shop = () => foundShop('Northside', { name: 'Office', http: place(5100), link: place(7100) });
 
-describe('what a directory belongs to', () => {
-  it('is nothing at first', async () => {
+describe("readShopFile", () => {
+  it("returns null for an empty or missing directory", async () => {
     expect(await readBelonging(directory)).toBeNull();
     expect(await readBelonging(join(directory, 'not-there'))).toBeNull();
   });
 
-  it('is read back as it was written, and nothing else is left lying', async () => {
+  it("returns what was written, leaving no temporary files", async () => {
     const { belonging: own } = await shop();
     await writeBelonging(directory, own);
     await writeBelonging(directory, { ...own, started: true });
@@ -49,7 +49,7 @@ describe('what a directory belongs to', () => {
       '{"format":1,"whatever":true}',
       /is from an earlier version of PrintRaft that is no longer supported: create a new shop /,
     ],
-  ])('that holds %s is refused in one sentence that names the file', async (_what, text, says) => {
+  ])("rejects a file that contains %s with a one-line error that names it", async (_what, text, says) => {
     await writeFile(join(directory, 'shop.json'), text);
     const refusal = await readBelonging(directory).catch((error: unknown) => error);
     expect(refusal).toBeInstanceOf(BelongingError);
@@ -60,7 +60,7 @@ describe('what a directory belongs to', () => {
   });
 });
 
-it('a shop that is founded is one of its own, with this workstation as its only member', async () => {
+it("createSingleNodeShop creates a unique shop with this workstation as its only member", async () => {
   const [{ belonging: one, founded }, { belonging: other }] = [await shop(), await shop()];
   const key = fingerprintOf(Buffer.from(publicKeyOf(founded.identities[0]!.key), 'base64'));
   expect(one.founding.members).toEqual([
@@ -72,7 +72,7 @@ it('a shop that is founded is one of its own, with this workstation as its only 
   expect(other.founding.clusterId).not.toBe(one.founding.clusterId);
 });
 
-it('its member is believed by whoever knows its first entry', async () => {
+it("the founder certificate verifies against the first log entry", async () => {
   const { belonging, founded } = await shop();
   const { founding } = belonging;
   const [identity] = founded.identities;

@@ -1,4 +1,4 @@
-/** Which shop a data directory belongs to, kept in `shop.json` beside its log. */
+/** `shop.json`, which records the shop that a data directory belongs to. */
 import { Troubled, trouble } from '../shared/contract/troubles.ts';
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -19,29 +19,32 @@ const Belonging = z.object({
   format: z.literal(FORMAT),
   node: z.string().min(1).max(64),
   founding: Founding,
-  /** Absent in a founder's. */
+  /** Absent for an initial member. */
   joined: Roster.nullable().default(null),
   started: z.boolean(),
   copy: z.exactOptional(z.literal(true)),
 });
 
 /**
- * Which node of which shop a directory is. `started`: its log has held the first entry, so a
- * directory without records has lost them and must not vote under its old id.
+ * Identifies a directory's node and shop. `started` is set once the log has held the first entry. From then
+ * on an empty log means data loss, and the node must not vote under its old ID.
  */
 export type Belonging = Readonly<{
   node: string;
   founding: Founding;
-  /** Who belonged when this node was let in; null: it is one of the founders. */
+  /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
   started: boolean;
-  /** It was refused as a copy of another disk, and stays so: each start counts up, and would let it pass for the original in the end. */
+  /**
+   * Set once the node is rejected as a cloned disk. Persisted because repeated restarts would otherwise raise
+   * its boot counter past the original's.
+   */
   copy?: true;
 }>;
 
-/** What a data directory says about itself cannot be used; the message is one sentence for the user. */
+/** The data directory's metadata is unusable. The message is shown to the user. */
 export class BelongingError extends Troubled {
-  override readonly name = 'BelongingError';
+  override readonly name = 'ShopFileError';
 }
 
 /**
@@ -52,12 +55,12 @@ export function hasObsoleteFormat(directory: string): boolean {
   try {
     return Preface.parse(JSON.parse(readFileSync(join(directory, 'shop.json'), 'utf8'))).format < FORMAT;
   } catch {
-    // `readBelonging` reports a missing or damaged file.
+    // `readShopFile` reports a missing or damaged file.
     return false;
   }
 }
 
-/** Reads it; null for a directory that belongs to no shop yet. Rejects with BelongingError. */
+/** Returns null if the directory has no shop yet. Rejects with ShopFileError. */
 export async function readBelonging(directory: string): Promise<Belonging | null> {
   const path = join(directory, 'shop.json');
   let text: string;
@@ -93,7 +96,7 @@ export async function readBelonging(directory: string): Promise<Belonging | null
   return parsed.data;
 }
 
-/** Makes the directory belong to that shop; durable when it resolves. */
+/** Writes `shop.json` atomically and durably. */
 export async function writeBelonging(directory: string, belonging: Belonging): Promise<void> {
   await writeAtomically(
     join(directory, 'shop.json'),
@@ -101,7 +104,7 @@ export async function writeBelonging(directory: string, belonging: Belonging): P
   );
 }
 
-/** A new shop of one workstation; its secrets are still to be kept (`keepIdentity`), before its belonging is. */
+/** Creates a shop in memory. Call `saveIdentity` before `writeShopFile`. */
 export async function foundShop(
   shop: string,
   member: Omit<FoundingMember, 'id'>,

@@ -1,6 +1,6 @@
 /**
- * How a shop comes to be: its id, its authority, and an identity for each founding member. What every member
- * knows stands in the founding; what only one may know goes into that one's key store.
+ * Bootstraps a shop: its ID, its CA and an identity for each initial member. Public data goes in the first
+ * log entry; secrets go in each member's key store.
  */
 import { RULES_VERSION } from '../shared/domain/versions.ts';
 import { randomBytes } from 'node:crypto';
@@ -16,12 +16,12 @@ export type FoundingMember = Omit<MemberRecord, 'key'>;
 
 export type Founded = Readonly<{
   founding: Founding;
-  /** In the order of the members. */
+  /** In the same order as the members. */
   identities: readonly NodeIdentity[];
   authority: AuthorityKey;
 }>;
 
-/** Makes a shop of these members; nothing is written. */
+/** Generates a shop with these members. Writes nothing to disk. */
 export async function createFounding(
   shop: string,
   members: readonly FoundingMember[],
@@ -57,7 +57,7 @@ export async function createFounding(
   };
 }
 
-/** Puts one member's secrets into its data directory, durably. Rejects with IdentityError. */
+/** Durably stores a member's secrets in its data directory. Rejects with IdentityError. */
 export async function keepIdentity(
   directory: string,
   identity: NodeIdentity,

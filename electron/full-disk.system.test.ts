@@ -1,4 +1,4 @@
-/** A workstation on a disk that takes nothing, or no more. */
+/** A workstation on a read-only or full disk. */
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -29,8 +29,8 @@ async function ids(url: string): Promise<string[]> {
   return printers.map(({ id }) => id);
 }
 
-describe('a disk', () => {
-  it('that cannot be written to: one sentence, and nothing touched', async () => {
+describe("disk errors", () => {
+  it("exits with an error and writes nothing on a read-only disk", async () => {
     const data = await emptyPlace();
     if (mayMount) mount(data, 'ro,size=1m');
     else await chmod(data, 0o555);
@@ -39,17 +39,17 @@ describe('a disk', () => {
     expect(await contentsOf(data)).toEqual(new Map());
   });
 
-  it('that is full from the first: one sentence, and no shop', async () => {
+  it("exits with an error and creates no shop on a full disk", async () => {
     const data = await emptyPlace();
-    // No file may hold a byte, which is the same to the process as a full disk. The signal would kill it.
+    // A file size limit of 0 simulates a full disk. SIGXFSZ is ignored because it would kill the process.
     const { entry } = await node(data, `trap '' XFSZ; ulimit -f 0`);
     expect(await sentenceOf(entry)).toBe(`The disk that holds the data folder ${data} is full.`);
     expect([...(await contentsOf(data)).keys()].filter((name) => name.includes('shop'))).toEqual([]);
   });
 
-  it('that becomes full at work: one sentence, the end, and everything acknowledged afterwards', async () => {
+  it("exits with an error when the disk fills up, keeping all acknowledged writes", async () => {
     const data = await emptyPlace();
-    // 64 blocks of 512 bytes a file.
+    // Limits each file to 64 blocks of 512 bytes.
     const { entry, url } = await node(data, `trap '' XFSZ; ulimit -f 64`);
     await entry.said(/A · /);
     const acknowledged: string[] = [];
@@ -72,10 +72,10 @@ describe('a disk', () => {
   });
 });
 
-// Needs a disk that is really full, and so a file system of its own.
+// Needs a really full disk, and therefore its own file system.
 if (mayMount) {
-  describe('a disk that somebody else filled to the last byte', () => {
-    it('has room for the workstation to start, since it kept some, and keeps its records', async () => {
+  describe("disk filled by another program", () => {
+    it("starts by releasing its reserved space and keeps its data", async () => {
       const data = await emptyPlace();
       mount(data, 'size=24m');
       const first = await node(data);

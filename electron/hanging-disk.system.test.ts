@@ -1,4 +1,4 @@
-/** A disk that neither writes nor fails, while its workstation goes on talking. */
+/** A disk whose writes block indefinitely while the network keeps working. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
@@ -11,7 +11,7 @@ import { until } from './testing/until.ts';
 const CLI = join(DIST, 'node', 'printraft.js');
 const PATIENCE_MS = 60_000;
 
-/** So many, called W-1 and on, each with a disk of its own that can hang. */
+/** Starts workstations W-1 to W-`size`, each with a disk that can be made to hang. */
 async function shopOf(size: number) {
   const lan = network();
   const equip = async (number: number) => {
@@ -34,7 +34,7 @@ const add = (workstation: LanWorkstation, id: string) =>
   workstation.ask('POST', '/api/v1/printers', { id, company: 'Prusa', model: 'MK4S' });
 
 describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
-  it('says so, takes no change meanwhile, and goes on when the disk does', async () => {
+  it("warns, rejects writes and recovers with the disk", async () => {
     const { first, running } = await shopOf(1);
     const { workstation, disk } = first;
     disk.hang();
@@ -52,7 +52,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await workstation.ask('GET', '/api/v1/printers')).not.toContain('refused');
   });
 
-  it('ends all the same when it is told to', async () => {
+  it("still exits on SIGTERM", async () => {
     const { first, running } = await shopOf(1);
     first.disk.hang();
     await add(first.workstation, 'caught');
@@ -61,7 +61,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     await running.said(/The disk is not responding/);
   });
 
-  it('leaves the others reading, and refusing changes for that reason, where they cannot do without it', async () => {
+  it("makes the shop read-only, with the reason, if it is needed for a majority", async () => {
     const { first, others } = await shopOf(3);
     const all = [first, ...others];
     for (const { workstation } of all) await untilMode(workstation, 'well');
@@ -74,7 +74,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await leader.workstation.ask('GET', '/api/v1/printers')).toBe('[]\n');
   });
 
-  it('is named by the others, who count on it no more and give its vote to one that has none', async () => {
+  it("is reported by the others and replaced as a voter", async () => {
     const { first, others } = await shopOf(4);
     const all = [first, ...others];
     const voters = await until(
@@ -92,7 +92,7 @@ describe.runIf(mayMakeNetworks)('a workstation whose disk hangs', () => {
     expect(await first.workstation.findings()).toContainEqual({ code: 'disksHang', names: [follower?.name] });
     await first.workstation.host.run(process.execPath, [CLI, 'members']).said(/W-\d +disk not responding/);
 
-    // As one that is off: after a minute.
+    // Demotion takes a minute, as for an offline node.
     await untilMode(first.workstation, 'well', 2 * PATIENCE_MS);
     const { members = [] } = (await first.workstation.membership()) ?? {};
     expect(members.find(({ id }) => id === follower?.id)).toMatchObject({ reachable: true, voter: false });

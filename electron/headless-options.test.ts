@@ -13,7 +13,7 @@ const sentenceOf = (argv: readonly string[], parse = parseOptions): string => {
   return 'nothing is wrong';
 };
 
-describe('a command line that makes sense', () => {
+describe("valid arguments", () => {
   it.each<[string, Options]>([
     ['', {}],
     ['--data /srv/shop', { data: '/srv/shop' }],
@@ -30,12 +30,12 @@ describe('a command line that makes sense', () => {
     expect(parseOptions(line.split(' ').filter(Boolean))).toEqual(options);
   });
 
-  it('takes names as people write them, without the space around them', () => {
+  it("trims names and allows any printable character", () => {
     expect(parseOptions(['--found', '  Müller & Söhne 3D ']).found).toBe('Müller & Söhne 3D');
   });
 });
 
-describe('one that makes none is answered in a sentence', () => {
+describe("invalid arguments", () => {
   it.each([
     ['--colour red', "Unknown option '--colour'"],
     ['--data --found A', "'--data <dir>' argument missing"],
@@ -57,7 +57,7 @@ describe('one that makes none is answered in a sentence', () => {
     expect(sentenceOf(line.split(' '))).toContain(sentence);
   });
 
-  it.each([' ', 'x'.repeat(81), 'a\tb', 'a\u0007b'])('a name like %j', (name) => {
+  it.each([' ', 'x'.repeat(81), 'a\tb', 'a\u0007b'])("the name %j", (name) => {
     expect(sentenceOf(['--found', name])).toBe(
       '--found must have 1 to 80 characters and no control characters.',
     );
@@ -68,7 +68,7 @@ describe('one that makes none is answered in a sentence', () => {
   });
 });
 
-it('whatever is typed is taken, or refused in one line', () => {
+it("any input either parses or gives a one-line error", () => {
   const word = fc.oneof(
     fc.string().filter((text) => text !== '-h'),
     fc.constantFrom('--data', '--http', '--found', '--', '-', '--=', '--__proto__', '127.0.0.1:1'),

@@ -6,7 +6,7 @@ import type { Knowledge } from './health.ts';
 
 const place = { host: '127.0.0.1', port: 1 };
 
-/** What node n-1 of a shop of `size` knows while it reaches `reached` others. */
+/** Inputs for node n-1 in a shop of `size`, connected to `reached` peers. */
 function knowledge(
   size: number,
   reached: number,
@@ -65,7 +65,7 @@ function knowledge(
   };
 }
 
-/** The same, with what the others say of themselves: by how much their clocks are ahead, and which rules they know. */
+/** Like `inputs`, with each peer's clock offset and rules version. */
 function hearing(
   size: number,
   said: readonly (readonly [aheadMs: number | null, rules: number])[],
@@ -80,10 +80,10 @@ function hearing(
   return { ...known, status: { ...known.status, peers } };
 }
 
-describe('what is found about a workstation by what the others say', () => {
+describe("warnings from peer reports", () => {
   const MINUTES = 60_000;
 
-  it('is its clock, where that is minutes away from most of theirs', () => {
+  it("warns if the local clock is minutes off from most peers", () => {
     const found = (...ahead: (number | null)[]) =>
       healthOf(
         hearing(
@@ -93,12 +93,12 @@ describe('what is found about a workstation by what the others say', () => {
       ).findings;
     expect(found(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
     expect(found(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
-    // That one has it wrong, and says so itself.
+    // The outlier reports its own clock.
     expect(found(0, 30 * MINUTES, 0)).toEqual([]);
     expect(found(1.9 * MINUTES, null)).toEqual([]);
   });
 
-  it('is who runs an older program, here or there', () => {
+  it("warns about older and newer peer versions", () => {
     expect(
       healthOf(
         hearing(3, [
@@ -117,7 +117,7 @@ describe('what is found about a workstation by what the others say', () => {
     ).toEqual([{ code: 'ownOlder', names: ['N-3'] }]);
   });
 
-  it('is who holds changes that it has lost', () => {
+  it("names peers that hold changes this node has lost", () => {
     const known = knowledge(3, 2);
     const said = {
       applied: 9,
@@ -133,13 +133,13 @@ describe('what is found about a workstation by what the others say', () => {
     expect(findings).toEqual([{ code: 'lostChanges', names: ['N-3'] }]);
   });
 
-  it('is nothing of one that cannot be reached any more', () => {
+  it("ignores disconnected peers", () => {
     const known = hearing(2, [[99 * MINUTES, 2]]);
     expect(healthOf({ ...known, status: { ...known.status, connected: new Set() } }).findings).toEqual([]);
   });
 });
 
-describe('how the shop is', () => {
+describe("shop health", () => {
   it.each([
     ['well', 3, 2, {}],
     ['degraded', 3, 1, {}],
@@ -153,21 +153,21 @@ describe('how the shop is', () => {
     ['starting', 3, 2, { leader: false, leaderlessMs: 5_000, settled: false }],
     ['starting', 3, 0, { leader: false, leaderlessMs: 500, settled: false }],
     ['readingOnly', 3, 0, { leader: false, leaderlessMs: 2_001, settled: false }],
-  ] as const)('is %s in a shop of %i that reaches %i others, %o', (mode, size, reached, more) => {
+  ] as const)("is %s in a shop of %i with %i peers reachable, %o", (mode, size, reached, more) => {
     expect(healthOf(knowledge(size, reached, more)).mode).toBe(mode);
   });
 
-  it('has nobody to spare while it only reads, whoever can be reached', () => {
+  it("tolerates no failures while read-only, even with all peers reachable", () => {
     for (const why of [{ forked: true }, { split: true }, { leader: false, leaderlessMs: 2_001 }])
       expect(healthOf(knowledge(3, 2, why)).mayFail).toBe(0);
   });
 
-  it('is contradicted where nobody can tell whose records are right', () => {
+  it("is contradicted if divergence cannot be resolved", () => {
     expect(healthOf(knowledge(3, 2, { split: true })).contradicted).toBe(true);
     expect(healthOf(knowledge(3, 0)).contradicted).toBe(false);
   });
 
-  it('either may lose some, or waits for as many as a majority lacks, and never both', () => {
+  it("reports either spare voters or missing voters, never both", () => {
     const shops = fc
       .integer({ min: 1, max: 9 })
       .chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1)));
@@ -186,28 +186,28 @@ describe('how the shop is', () => {
   });
 });
 
-it('this workstation is behind by what the shop has committed, not by what its own log holds', () => {
+it("measures lag against the cluster commit index, not the local log", () => {
   const known = knowledge(3, 2);
   const { members, details } = healthOf({ ...known, status: { ...known.status, lag: 500 } });
   expect([members.find(({ self }) => self)?.lag, details.waiting.apply]).toEqual([500, 0]);
 });
 
-describe('a workstation that is too far behind to take changes', () => {
+describe("a workstation too far behind to accept writes", () => {
   const behind = (more: Partial<Knowledge['status']> = {}) => {
     const known = knowledge(3, 2);
     return healthOf({ ...known, status: { ...known.status, behindMs: 7_000, ...more } });
   };
 
-  it('only reads, says why, and how old what it shows may be', () => {
+  it("is read-only and reports the reason and staleness", () => {
     expect(behind()).toMatchObject({ mode: 'readingOnly', findings: [{ code: 'behind' }], staleMs: 7_000 });
   });
 
-  it('takes nothing from what the shop has to spare', () => {
+  it("does not reduce fault tolerance", () => {
     expect(behind().mayFail).toBe(1);
   });
 
   it.each([{ stalled: true }, { forked: true }, { split: true }, { reachableVoters: 1 }])(
-    'does not promise to catch up where it cannot: %o',
+    "does not report catching up if it cannot: %o",
     (worse) => expect(behind(worse).findings).not.toContainEqual({ code: 'behind' }),
   );
 });

@@ -1,4 +1,4 @@
-/** How the shop is, from what this node knows. Pure: the same knowledge gives the same health. */
+/** Computes shop health from this node's view. Pure. */
 import type { Finding, Health, Member, Mode } from '../shared/contract/health.ts';
 import { RULES_VERSION } from '../shared/domain/versions.ts';
 import type { Membership } from '../shared/contract/membership.ts';
@@ -6,27 +6,27 @@ import type { MemberRow } from './membership/roster/types.ts';
 import type { Quickness } from './metrics/meters.ts';
 import { isMajority, type ReplicaStatus } from './replica/status.ts';
 
-/** A change of leader shorter than this is nobody's concern. */
+/** Shorter leader changes are not shown to users. */
 const LEADERLESS_MS = 2_000;
-/** Clocks that are less apart than this are right enough for people. */
+/** Smaller clock differences do not raise a warning. */
 const CLOCK_MS = 2 * 60_000;
 
-/** What of a row of the roster is told. */
+/** The roster fields that health reports. */
 export type KnownMember = Pick<MemberRow, 'id' | 'name' | 'addresses' | 'http' | 'pinned' | 'leaving'>;
 
 export type Knowledge = Readonly<{
   self: string;
   status: ReplicaStatus;
-  /** The shop as the log says, or as the node was told until it has the log. */
+  /** From the log, or from the join response until the log arrives. */
   shop: string;
   clusterId: string;
   members: readonly KnownMember[];
   membership: Membership;
-  /** What peers told when their link opened; newer than the log. */
+  /** From peer handshakes; more recent than the log. */
   learned: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
-  /** Where this one listens; newer than the log, which takes no news without a majority. */
+  /** This node's listen addresses; more recent than the log, which needs a majority to change. */
   addresses: KnownMember['addresses'];
-  /** Of all records, as of a moment ago. */
+  /** A recent digest of all records. */
   digest: string;
   findings: readonly Finding[];
   quickness: Quickness;
@@ -85,13 +85,13 @@ function modeOf(status: ReplicaStatus, members: number): Mode {
   return reachableVoters > majority ? 'well' : 'degraded';
 }
 
-/** Whoever has a worse reason to take no changes falls behind as well, and is told that one. */
+/** True only if lag is the sole reason for rejecting writes; more serious causes take precedence. */
 function isCatchingUp(status: ReplicaStatus): boolean {
   const { behindMs, stalled, split, forked } = status;
   return behindMs > 0 && isMajority(status) && !stalled && !split && !forked;
 }
 
-/** What the others say that tells something about this workstation, or about their own. */
+/** Derives warnings from the replica's status and peer reports. */
 function foundOf({ status, members }: Knowledge): readonly Finding[] {
   const heard = [...status.peers].flatMap(([id, peer]) => {
     const member = members.find((each) => each.id === id);
@@ -110,7 +110,7 @@ function foundOf({ status, members }: Knowledge): readonly Finding[] {
     ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
     ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
     ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
-    // One among several whose clock differs from everybody's has it wrong itself, and is told there.
+    // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
     ...(other !== undefined && apart.length * 2 >= heard.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
       : []),

@@ -1,10 +1,10 @@
-/** Work on a data directory, with what the system says of it put into sentences. */
+/** Wraps data directory operations with user-facing errors. */
 import { join } from 'node:path';
 import { IdentityError } from './membership/identity/key-store.ts';
 import { errorCode, FullError, toStorageError } from './storage/errors.ts';
 import { releaseReserve } from './storage/reserve.ts';
 
-/** On a full disk even the lock needs room: the reserve gives it. */
+/** If the disk is full, releases the reserved space and retries once. Even taking the lock needs space. */
 export async function withRoom<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -15,12 +15,12 @@ export async function withRoom<T>(directory: string, work: () => Promise<T>): Pr
   }
 }
 
-/** Rejects with a StorageError or an IdentityError, whose message is one sentence. */
+/** Rejects with a StorageError or IdentityError whose message is shown to the user. */
 export async function inDirectory<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (cause) {
-    // What the system says of a key's file it says of the directory; what is wrong inside of one says so itself.
+    // System errors on a key file are reported against the directory. Content errors keep their own message.
     if (!(cause instanceof IdentityError)) throw toStorageError(directory, cause);
     throw errorCode(cause.cause) === '' ? cause : toStorageError(directory, cause.cause);
   }

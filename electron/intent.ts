@@ -1,4 +1,4 @@
-/** What the command line wants of a data directory, held against what the directory says. Pure. */
+/** The startup mode requested on the command line, checked against the data directory. Pure. */
 import { trouble } from '../shared/contract/troubles.ts';
 import { canonical } from '../shared/domain/canonical.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -6,19 +6,19 @@ import { type Belonging, BelongingError } from './found.ts';
 import type { Founding } from './replica/envelope.ts';
 
 export type Intent =
-  /** Go on in whatever shop the directory belongs to; without one, wait for one. */
+  /** Resume the directory's shop, or wait unjoined if it has none. */
   | Readonly<{ kind: 'goOn'; name?: string | undefined }>
-  /** Without a shop: get into one by an invitation, or by a key file, as soon as it can be reached. */
+  /** If unjoined, join with an invitation or key file as soon as the shop is reachable. */
   | Readonly<{ kind: 'join'; invitation: string; name?: string | undefined }>
   | Readonly<{ kind: 'key'; path: string; name?: string | undefined }>
-  /** Found a shop of that name, or go on in it. */
+  /** Create a shop with this name, or resume it. */
   | Readonly<{ kind: 'found'; shop: string; name: string }>
-  /** Be this member of the shop that a cluster file describes. */
+  /** Run as this member of the shop in a cluster file. */
   | Readonly<{ kind: 'member'; path: string; cluster: ClusterFile; node: string }>;
 
 /**
- * Which node of which shop the directory is, or is to become; null: none yet (one may be founded).
- * Throws BelongingError where the directory belongs to another shop or node than was asked for.
+ * Returns the membership to start with, or null if there is none yet. Throws ShopFileError if the directory
+ * belongs to a different shop or node than requested.
  */
 export function belongingFor(directory: string, known: Belonging | null, intent: Intent): Belonging | null {
   switch (intent.kind) {

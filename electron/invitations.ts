@@ -1,4 +1,4 @@
-/** New invitations: a fresh secret, and the texts by which it travels. Shown once, kept nowhere. */
+/** Creates invitations. The secret is shown once and never stored. */
 import { randomBytes } from 'node:crypto';
 import { renderSVG } from 'uqr';
 import type { Address } from './links/types.ts';
@@ -11,13 +11,13 @@ import { invitationIdOf, SECRET_BYTES, verifierOf } from './membership/joining/s
 export type InvitingShop = Readonly<{
   shop: string;
   clusterId: string;
-  /** Fingerprint of the newest authority. */
+  /** Fingerprint of the latest CA. */
   authority: string;
-  /** Of members, the likeliest to answer first. */
+  /** Member addresses, most likely to respond first. */
   addresses: readonly Address[];
 }>;
 
-/** @param forMs how long it will be good for: for people to read, since the shop counts by its own time */
+/** @param forMs lifetime, for display only; expiry is enforced in cluster time */
 export function draw(kind: 'invitation' | 'keyFile', from: InvitingShop, forMs: number): Drawn {
   const { shop, clusterId, addresses } = from;
   const secret = randomBytes(SECRET_BYTES);

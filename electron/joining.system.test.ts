@@ -1,4 +1,4 @@
-/** Workstations on a network of their own become one shop, by the means that people and installers have. */
+/** Tests each way of joining a shop, on a virtual network. */
 import { writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,18 +9,18 @@ import type { LanWorkstation } from './testing/lan-workstation.ts';
 import { emptyPlace } from './testing/place.ts';
 import { until } from './testing/until.ts';
 
-/** Until several are in, all of them on one machine, which may have much else to do. */
+/** Time for several workstations to join on one busy machine. */
 const ALL_IN_MS = 90_000;
 
 const joiningOf = async (workstation: LanWorkstation) => (await workstation.membership())?.lobby?.joining;
 
 describe.runIf(mayMakeNetworks)('a new workstation', () => {
-  it('shows the shops that it sees, and joins and founds none by itself', async () => {
+  it("lists discovered shops but never joins or creates one on its own", async () => {
     const lan = network();
     await founded(lan);
     const fresh = await computer(lan, 2);
     await fresh.start().said(/no shop yet/);
-    await until('the shop in sight', async () => {
+    await until('the shop to be discovered', async () => {
       const shops = (await fresh.membership())?.lobby?.shops ?? [];
       return shops.some(
         ({ shop, workstations }) => shop === 'Northside' && workstations[0]?.name === 'Office',
@@ -30,12 +30,12 @@ describe.runIf(mayMakeNetworks)('a new workstation', () => {
     expect(existsSync(join(fresh.data, 'shop.json'))).toBe(false);
   });
 
-  it('gets in by six digits that both screens show, once a member approves', async () => {
+  it("joins once the six-digit code is confirmed and a member approves", async () => {
     const lan = network();
     const first = await founded(lan);
     const fresh = await computer(lan, 2);
     await fresh.start('--name', 'CNC-PC').said(/no shop yet/);
-    await until('the shop in sight', async () => (await fresh.membership())?.lobby?.shops.length === 1);
+    await until('the shop to be discovered', async () => (await fresh.membership())?.lobby?.shops.length === 1);
     const [shop] = (await fresh.membership())?.lobby?.shops ?? [];
     const began = performance.now();
     await fresh.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });
@@ -47,18 +47,18 @@ describe.runIf(mayMakeNetworks)('a new workstation', () => {
     await first.manage({ action: 'approve', id: request?.id ?? '' });
     expect((await fresh.membership())?.lobby).not.toBeNull();
     await fresh.manage({ action: 'confirm' });
-    await until('both are one shop', async () => (await belongs(first, 2)) && belongs(fresh, 2));
+    await until('the join to complete', async () => (await belongs(first, 2)) && belongs(fresh, 2));
     console.info(`joined by digits ${Math.round(performance.now() - began)} ms after the first click`);
   });
 
-  it('gets in by an invitation, as often as it allows, and with one sentence where it is wrong', async () => {
+  it("joins with an invitation up to its usage limit, and reports an invalid one", async () => {
     const lan = network();
     const first = await founded(lan);
     const [second, third] = (await computers(lan, [2, 3])) as [LanWorkstation, LanWorkstation];
     const text = await invitation(first, 'invitation', 1);
     const began = performance.now();
     second.start('--join', text, '--name', 'CNC-PC');
-    await until('both are one shop', async () => (await belongs(first, 2)) && belongs(second, 2));
+    await until('the join to complete', async () => (await belongs(first, 2)) && belongs(second, 2));
     console.info(`joined by invitation ${Math.round(performance.now() - began)} ms after the start`);
     third.start('--join', text);
     await until('a refusal', async () => (await joiningOf(third))?.phase === 'failed');
@@ -73,7 +73,7 @@ describe.runIf(mayMakeNetworks)('a new workstation', () => {
 });
 
 describe.runIf(mayMakeNetworks)('five workstations with a key file', () => {
-  it('are members of the one shop, with nobody at hand', async () => {
+  it("join the shop unattended", async () => {
     const lan = network();
     const first = await founded(lan);
     const fresh = await computers(lan, [2, 3, 4, 5, 6]);
@@ -95,7 +95,7 @@ describe.runIf(mayMakeNetworks)('five workstations with a key file', () => {
     expect(new Set(shops)).toEqual(new Set(['Northside']));
   });
 
-  it('wait and say so while the shop is off, found nothing, and get in once it is back', async () => {
+  it("wait while the shop is offline and join when it returns", async () => {
     const lan = network();
     const first = await founded(lan);
     const text = await invitation(first, 'keyFile');
@@ -126,7 +126,7 @@ describe.runIf(mayMakeNetworks)('five workstations with a key file', () => {
 });
 
 describe.runIf(mayMakeNetworks)('two shops on one network', () => {
-  it('never mix: a key of the one is nothing to the other', async () => {
+  it("a key file joins only its own shop", async () => {
     const lan = network();
     const first = await founded(lan);
     const other = await computer(lan, 2);
@@ -137,7 +137,7 @@ describe.runIf(mayMakeNetworks)('two shops on one network', () => {
     await first.stop('SIGKILL');
     const fresh = await computer(lan, 3);
     fresh.start('--key', key);
-    await until('the other shop in sight', async () => {
+    await until('the other shop to be discovered', async () => {
       return (await fresh.membership())?.lobby?.shops.some(({ shop }) => shop === 'Southside') ?? false;
     });
     expect(await joiningOf(fresh)).toMatchObject({ phase: 'connecting' });
@@ -148,13 +148,13 @@ describe.runIf(mayMakeNetworks)('two shops on one network', () => {
   });
 });
 
-describe.runIf(mayMakeNetworks)('a workstation that was removed', () => {
-  it('is cut off, is told so, keeps its records aside, and may join anew', async () => {
+describe.runIf(mayMakeNetworks)("a removed workstation", () => {
+  it("is notified, archives its data and can join again", async () => {
     const lan = network();
     const first = await founded(lan);
     const second = await computer(lan, 2);
     second.start('--join', await invitation(first, 'invitation', 5), '--name', 'CNC-PC');
-    await until('both are one shop', async () => (await belongs(first, 2)) && belongs(second, 2));
+    await until('the join to complete', async () => (await belongs(first, 2)) && belongs(second, 2));
     const row = (await first.membership())?.members.find(({ name }) => name === 'CNC-PC');
     expect(await first.manage({ action: 'remove', id: row?.id ?? '' })).toMatchObject({ ok: true });
     await until('it knows', async () => (await second.membership())?.lobby?.former?.shop === 'Northside');
@@ -166,6 +166,6 @@ describe.runIf(mayMakeNetworks)('a workstation that was removed', () => {
     });
     await second.manage({ action: 'startOver' });
     await second.manage({ action: 'joinWith', name: 'CNC-PC', invitation: again });
-    await until('both are one shop', async () => (await belongs(first, 2)) && belongs(second, 2));
+    await until('the join to complete', async () => (await belongs(first, 2)) && belongs(second, 2));
   });
 });

@@ -1,10 +1,10 @@
-/** Where HTTPS answers other machines, as a flag or a variable says it. Pure. */
+/** Parses the listen address of the LAN HTTPS server. Pure. */
 import { UsageError } from './flags.ts';
 
-/** `host` null: on all addresses of this machine. */
+/** A null `host` means all interfaces. */
 export type LanAddress = Readonly<{ host: string | null; port: number }>;
 
-/** HOST:PORT, or PORT for all addresses of this machine. Throws UsageError. */
+/** Parses HOST:PORT, or PORT for all interfaces. Throws UsageError. */
 export function parseLanAddress(what: string, text: string): LanAddress {
   const match = /^(?:(?:\[([0-9a-fA-F:.]+)\]|([^\s:[\]]+)):)?(\d{1,5})$/.exec(text);
   const port = Number(match?.[3]);
@@ -14,7 +14,7 @@ export function parseLanAddress(what: string, text: string): LanAddress {
   return { host: match[1] ?? match[2] ?? null, port };
 }
 
-/** What flag or variable say; null: nothing, so that it stays off. An empty variable is one that is not set. Throws UsageError. */
+/** Returns the flag, else a non-empty PRINTRAFT_LAN_HTTP, else null (off). Throws UsageError. */
 export function askedLan(
   flag: LanAddress | undefined,
   env: Readonly<Record<string, string | undefined>> = process.env,

@@ -1,4 +1,4 @@
-/** HTTPS for devices as somebody at a terminal sets it up: real processes, the command line, and certificates checked. */
+/** Tests LAN HTTPS with real processes, the CLI and certificate verification. */
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { X509Certificate } from 'node:crypto';
@@ -11,7 +11,7 @@ import { until } from './testing/until.ts';
 
 const at = (port: number) => `127.0.0.1:${port}`;
 
-/** A data directory and places for one workstation, which may be started more than once. */
+/** A data directory and ports for one workstation, which can be started repeatedly. */
 async function workplace() {
   const data = await emptyPlace();
   const [http, link, lan] = (await freePorts(3)) as [number, number, number];
@@ -32,8 +32,8 @@ async function workplace() {
   return { data, http, lan, start, cli, callable };
 }
 
-describe('a workstation with --lan-http', () => {
-  it('lets in who was added, until removed; after a restart as before', async () => {
+describe("with --lan-http", () => {
+  it("accepts a device until it is removed, across restarts", async () => {
     const { data, lan, start, cli, callable } = await workplace();
     const first = start(['--lan-http', at(lan)]);
     const [, shown = ''] = await first.said(
@@ -69,7 +69,7 @@ describe('a workstation with --lan-http', () => {
     for (const entry of [first, second]) expect(entry.stdout + entry.stderr).not.toContain(token);
   });
 
-  it('tells people what to open, and what the certificate must be', async () => {
+  it("prints the device link and certificate fingerprint", async () => {
     const { lan, start, cli } = await workplace();
     await start(['--lan-http', String(lan)]).said(/Devices with a token/);
     const { code, stdout } = await cli('devices', 'add', 'Tablet at the bench');
@@ -90,8 +90,8 @@ describe('a workstation with --lan-http', () => {
   });
 });
 
-describe('a workstation without it', () => {
-  it('answers no other machine, adds no device, and can still remove one', async () => {
+describe("without --lan-http", () => {
+  it("does not listen or add devices, but can still remove them", async () => {
     const { lan, start, cli, data } = await workplace();
     const opened = start(['--lan-http', at(lan)]);
     await opened.said(/Devices with a token/);
@@ -113,8 +113,8 @@ describe('a workstation without it', () => {
   });
 });
 
-describe('what is in the way is one sentence', () => {
-  it('--http beyond loopback names --lan-http', async () => {
+describe("startup errors", () => {
+  it("suggests --lan-http for a non-loopback --http", async () => {
     const data = await emptyPlace();
     const [http = 0] = await freePorts(1);
     const entry = started('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--found', 'A']);
@@ -124,7 +124,7 @@ describe('what is in the way is one sentence', () => {
     );
   });
 
-  it('a port that is taken, and nothing is founded', async () => {
+  it("reports a busy port and creates no shop", async () => {
     const { start, lan, data } = await workplace();
     const other = await workplace();
     await other.start(['--lan-http', at(lan)]).said(/Devices with a token/);
@@ -136,7 +136,7 @@ describe('what is in the way is one sentence', () => {
     await expect(stat(join(data, 'shop.json'))).rejects.toThrow(/ENOENT/);
   });
 
-  it('a damaged list of devices, while the door is asked for; otherwise the workstation goes on without', async () => {
+  it("fails on a corrupt device list only if --lan-http is set", async () => {
     const { start, lan, data, cli, http } = await workplace();
     await writeFile(join(data, 'devices.json'), '{"format":1}');
     const entry = start(['--lan-http', at(lan)]);
@@ -149,7 +149,7 @@ describe('what is in the way is one sentence', () => {
     expect(list.stderr).toMatch(/is damaged: restore it from a backup/);
   });
 
-  it('a variable that makes no sense', async () => {
+  it("rejects an invalid PRINTRAFT_LAN_HTTP", async () => {
     const { start } = await workplace();
     const entry = start([], { PRINTRAFT_LAN_HTTP: 'yes' });
     expect((await entry.ended).code).toBe(1);

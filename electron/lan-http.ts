@@ -1,6 +1,6 @@
 /**
- * HTTPS for other machines around a running workstation: off unless asked for at this very start, by `--lan-http` or
- * PRINTRAFT_LAN_HTTP. The list of devices is there either way, so that one can always be removed.
+ * Runs the LAN HTTPS server if `--lan-http` or PRINTRAFT_LAN_HTTP is set for this start. The device list is
+ * always loaded, so that devices can be removed either way.
  */
 import { causeSaid } from '../shared/contract/troubles.ts';
 import type { Finding } from '../shared/contract/health.ts';
@@ -17,15 +17,15 @@ import type { Workstation } from './workstation-interface.ts';
 
 export type PreparedLan = Readonly<{
   devices: Devices | DevicesError;
-  /** Null: off. */
+  /** Null if the server is off. */
   address: LanAddress | null;
-  /** Why it is off although it was asked for. */
+  /** Why the server is off despite being requested. */
   findings: readonly Finding[];
 }>;
 
 /**
- * Looks whether it can be, before anything is founded. What is in the way is a finding where the workstation may go
- * on without, else it rejects with DevicesError, ListenError or PlaceError.
+ * Checks the device list and port before any shop is created. If `optional`, a failure becomes a health
+ * warning; otherwise rejects with DevicesError, ListenError or ListenAddressError.
  */
 export async function prepareLan(
   directory: string,
@@ -47,7 +47,6 @@ export async function prepareLan(
   }
 }
 
-/** That something is off here, and why. */
 export function offBecause(code: 'restOff' | 'lanOff', cause: unknown): Finding {
   const { message, why } = causeSaid(cause);
   return { code, why: message, trouble: why };
@@ -55,7 +54,7 @@ export function offBecause(code: 'restOff' | 'lanOff', cause: unknown): Finding 
 
 export type OpenLan = Readonly<{ desk: DeviceDesk; lan: Lan | null; stop: () => Promise<void> }>;
 
-/** Opens it where it is on. Rejects with what is in the way of listening or of a certificate. */
+/** Starts the server if it is enabled. Rejects if it cannot listen or load a certificate. */
 export async function openLan(
   { devices, address }: PreparedLan,
   options: Readonly<{

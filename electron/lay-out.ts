@@ -1,4 +1,4 @@
-/** Lays a shop of several workstations out on one computer: each one's identity, and the file that names them all. */
+/** Provisions a multi-node shop on one machine: each node's identity and the cluster file. */
 import { type ClusterFile, clusterFileOf } from './cluster-file.ts';
 import { createFounding, keepIdentity } from './founding.ts';
 import type { Founding } from './replica/envelope.ts';
@@ -8,11 +8,11 @@ export type Layout = Readonly<{
   shop: string;
   members: readonly Omit<ClusterFile['members'][number], 'key'>[];
   clusterId?: string;
-  /** The data directory of that member. */
+  /** Returns a member's data directory. */
   directoryOf: (id: string) => string;
-  /** Where the cluster file goes. */
+  /** Path of the cluster file to write. */
   clusterFile: string;
-  /** What else is to be there before the cluster file is: that one comes last, and stands for the whole. */
+  /** Runs before the cluster file is written. That file comes last and marks the shop as complete. */
   before?: (founding: Founding) => Promise<void>;
 }>;
 

@@ -9,7 +9,7 @@ const NORTHSIDE: SeenShop = {
   workstations: [{ name: 'Office', address: { host: '10.0.0.1', port: 7100 } }],
 };
 
-/** A lobby whose attempts are the test's. */
+/** An unjoined workstation whose join attempts the test controls. */
 function openLobby(fields: Partial<LobbyPorts> = {}) {
   const attempts: { way: Way; name: string; events: AttemptEvents; said: string[] }[] = [];
   const done: string[] = [];
@@ -55,15 +55,15 @@ const COMPARE: Joining = {
   confirmed: false,
 };
 
-describe('a workstation without a shop', () => {
-  it('gives up getting into one when it is to found one, and says where that came too late', async () => {
+describe("unjoined workstation", () => {
+  it("cancels a join when asked to create a shop, and reports if it has already joined", async () => {
     const { lobby, attempts } = openLobby({ found: () => Promise.resolve(false) });
     await lobby.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
     expect(await lobby.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({ code: 'inShop' });
     expect(attempts[0]?.said).toEqual(['cancel']);
   });
 
-  it('shows the shops that it sees, joins and founds nothing by itself, and takes no records', async () => {
+  it("lists discovered shops, takes no action on its own and serves no records", async () => {
     const { lobby, attempts, done, see } = openLobby();
     const told: unknown[] = [];
     lobby.watchHealth(({ lobby: now }) => told.push(now?.shops));
@@ -77,7 +77,7 @@ describe('a workstation without a shop', () => {
     expect([attempts, done]).toEqual([[], []]);
   });
 
-  it('founds one where somebody says so', async () => {
+  it("creates a shop on request", async () => {
     const { lobby, done } = openLobby();
     await lobby.manage({ action: 'found', shop: 'Northside', name: 'Office' });
     expect(done).toEqual(['found Northside as Office']);
@@ -85,17 +85,17 @@ describe('a workstation without a shop', () => {
 
   it.each<[string, Action, Way]>([
     [
-      'one that it sees',
+      'a discovered shop',
       { action: 'join', name: 'X', clusterId: 'c-1' },
       { kind: 'digits', clusterId: 'c-1', addresses: [{ host: '10.0.0.1', port: 7100 }] },
     ],
     [
-      'whoever answers at an address',
+      'by address',
       { action: 'joinAt', name: 'X', address: { host: '10.0.0.9', port: 7101 } },
       { kind: 'digits', clusterId: null, addresses: [{ host: '10.0.0.9', port: 7101 }] },
     ],
     [
-      'one that invited it',
+      'by invitation',
       { action: 'joinWith', name: 'X', invitation: 'PR1-ABC' },
       { kind: 'invitation', text: 'PR1-ABC' },
     ],
@@ -106,13 +106,13 @@ describe('a workstation without a shop', () => {
     expect(attempts).toMatchObject([{ way, name: 'X' }]);
   });
 
-  it('does not join one that is out of sight', async () => {
+  it("refuses to join a shop that has not been discovered", async () => {
     const { lobby } = openLobby();
     const answer = await lobby.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
     expect(answer).toMatchObject({ ok: false, code: 'notSeen' });
   });
 
-  it('shows the digits, confirms them and gives up as somebody says', async () => {
+  it("shows the code and forwards confirm and cancel", async () => {
     const { lobby, attempts, joining } = openLobby();
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
     const [attempt] = attempts;
@@ -124,7 +124,7 @@ describe('a workstation without a shop', () => {
     expect(joining()).toEqual({ phase: 'idle' });
   });
 
-  it('hears no more of an attempt that was given up for another', async () => {
+  it("ignores events from a superseded attempt", async () => {
     const { lobby, attempts, joining } = openLobby();
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
     await lobby.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
@@ -135,7 +135,7 @@ describe('a workstation without a shop', () => {
   });
 
   it.each<Action>([{ action: 'leave' }, { action: 'approve', id: 'x' }, { action: 'remove', id: 'x' }])(
-    'has nothing to do with %o',
+    "refuses %o",
     async (action) => {
       expect(await openLobby().lobby.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
     },
@@ -143,7 +143,7 @@ describe('a workstation without a shop', () => {
 });
 
 describe('a former member', () => {
-  it('says so, and starts over before anything else', async () => {
+  it("reports its former shop and must start over first", async () => {
     const former = { shop: 'Northside', sentence: 'This workstation was removed from Northside.' };
     const { lobby, done } = openLobby({ former });
     expect(lobby.health().lobby?.former).toEqual(former);

@@ -1,6 +1,6 @@
 /**
- * A workstation that belongs to no shop: it shows the shops that it sees, and gets into one, or founds one, when
- * somebody says so. It never does either by itself. Until then every other request is answered with "no shop yet".
+ * A workstation that has no shop. It lists discovered shops and joins or creates one only on request. All
+ * other requests fail with "no shop yet".
  */
 import { Tables } from '../shared/domain/tables.ts';
 import { NO_SHOP, type Finding, type Health } from '../shared/contract/health.ts';
@@ -24,21 +24,21 @@ export type LobbyPorts = Readonly<{
   former: Lobby['former'];
   findings: readonly Finding[];
   shops: () => readonly SeenShop[];
-  /** Called when `shops` may have changed; returns how to stop. */
+  /** Subscribes to possible changes of `shops`. Returns an unsubscribe function. */
   watchShops: (listener: () => void) => () => void;
-  /** False: it got into a shop meanwhile. */
+  /** Creates a shop. Resolves false if the workstation joined one in the meantime. */
   found: (shop: string, name: string) => Promise<boolean>;
-  /** Begins; whoever carries it out makes this workstation a member once it has succeeded. */
+  /** Starts a join attempt. On success the implementation starts the member. */
   join: (way: Way, name: string, events: AttemptEvents) => Attempt;
-  /** Puts a former member's records aside. */
+  /** Archives a former member's data. */
   startOver: () => Promise<void>;
 }>;
 
 export type LobbyWorkstation = Workstation &
   Readonly<{
-    /** Gets in without anybody at the screen, if it can. */
+    /** Starts an unattended join. */
     joinBy: (way: Way, name: string) => void;
-    /** Gives up what is under way. */
+    /** Cancels any join in progress. */
     close: () => void;
   }>;
 
@@ -67,7 +67,7 @@ export function createLobby(ports: LobbyPorts): LobbyWorkstation {
     let mine: Attempt | null = null;
     mine = ports.join(way, name, {
       joining: (state) => {
-        // What an attempt that was given up has to say still is nobody's concern.
+        // Ignore events from a cancelled attempt.
         if (mine === null || mine === attempt) set(state);
       },
     });

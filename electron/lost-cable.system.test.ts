@@ -1,4 +1,7 @@
-/** A workstation has cable and Wi-Fi, and loses the one that its links are on. Nobody is told: packets just go nowhere. */
+/**
+ * A workstation with Ethernet and Wi-Fi loses the interface that its connections use. Packets are dropped
+ * silently.
+ */
 import { describe, expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
 import { computers, founded, invitation, network } from './testing/lan-people.ts';
@@ -7,15 +10,15 @@ import { until } from './testing/until.ts';
 
 const PATIENCE_MS = 60_000;
 
-/** The hosts at which that workstation has the members, if all is well and it reaches them all. */
+/** Returns the hosts of reachable members, or an empty list unless the shop is healthy. */
 async function reachedAt(one: LanWorkstation): Promise<readonly string[]> {
   const now = await one.membership();
   if (now?.mode !== 'well') return [];
   return now.members.flatMap(({ reachable, link }) => (reachable && link !== null ? [link.host] : [])).sort();
 }
 
-describe.runIf(mayMakeNetworks)('a workstation that loses its cable while its Wi-Fi is there', () => {
-  it('makes its links anew at once: nobody waits for the old ones to fall silent', async () => {
+describe.runIf(mayMakeNetworks)("a workstation that loses Ethernet but still has Wi-Fi", () => {
+  it("reconnects immediately instead of waiting for the idle timeout", async () => {
     const lan = network();
     const laptop = await founded(lan);
     const text = await invitation(laptop, 'invitation');

@@ -1,4 +1,4 @@
-/** The app's entry: Electron's main process, in which the workstation runs. */
+/** Entry point of the Electron main process, which runs the workstation. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
@@ -19,15 +19,15 @@ import { runNode } from './run-node.ts';
 const beside = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 function main(): void {
-  // Packed, the program's arguments follow its own name; unpacked, that of the folder it lies in.
+  // In an unpackaged app, argv also contains the app directory.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
   const directory = directoryOf(options);
   const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
   const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
   const log = createLogger([writeToStderr, logs.write]);
-  // Whoever listened may be gone (a closed terminal): no reason to end a workstation.
+  // A closed terminal must not stop the workstation.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  // Electron's own way out closes the window first, which the app would take for an accident.
+  // Electron's default exit closes the window first, which the app would treat as a failure.
   let exit: (code: number) => void = (code) => process.exit(code);
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (cause: unknown) => {
@@ -36,7 +36,7 @@ function main(): void {
     });
   }
   const console = consoleDirectory();
-  if (console === null) throw new Error('The console is not built; npm run build does that.');
+  if (console === null) throw new Error('The web UI is not built. Run npm run build.');
   exit = runDesktop({
     directory,
     profileRoot,
@@ -49,7 +49,7 @@ function main(): void {
     start: async (fatal, startsOver) => {
       const { http, link, name } = options;
       const lanHttp = askedLan(options.lanHttp);
-      // Flags tell of the workstation that it was: `--found` would make a second shop of that name.
+      // Ignore the flags after starting over: `--found` would create a second shop with the same name.
       const intent: Intent = startsOver ? { kind: 'goOn', name } : await intentOf(options);
       const own = { directory, http, link, lanHttp, intent, startsOver, httpMayBeOff: true };
       const running = await runNode({ ...own, console, build: __BUILD__, log, fatal });

@@ -3,7 +3,7 @@ import type { Action } from '../shared/contract/membership.ts';
 import { manageMember } from './member-actions.ts';
 import { EMPTY_ROSTER, RosterCommand } from './membership/roster/types.ts';
 
-/** @param other how the shop's other workstation is */
+/** @param other state of the shop's other workstation */
 function aMember(requests: readonly string[] = [], other: 'on' | 'off' | 'leaving' = 'on') {
   const submitted: RosterCommand[] = [];
   const decided: string[] = [];
@@ -37,15 +37,15 @@ function aMember(requests: readonly string[] = [], other: 'on' | 'off' | 'leavin
   return { submitted, decided, manage: (action: Action) => manageMember(ports, action) };
 }
 
-describe('a member', () => {
-  it('lets in and turns away who asked, and says where nobody asks any more', async () => {
+describe("manageMember", () => {
+  it("approves and declines join requests, and reports unknown ones", async () => {
     const { manage, decided } = aMember(['n-1']);
     expect(await manage({ action: 'approve', id: 'n-1' })).toMatchObject({ ok: true });
     expect(await manage({ action: 'decline', id: 'n-2' })).toMatchObject({ ok: false, code: 'noRequest' });
     expect(decided).toEqual(['n-1 true', 'n-2 false']);
   });
 
-  it('looks for another one at an address, and puts nothing on record', async () => {
+  it("probes a member at an address without writing to the log", async () => {
     const { manage, submitted } = aMember([], 'off');
     const find = (id: string, host: string) => manage({ action: 'find', id, address: { host, port: 7100 } });
     expect(await find('b', '10.0.0.2')).toMatchObject({ ok: true });
@@ -57,7 +57,7 @@ describe('a member', () => {
     expect(submitted).toEqual([]);
   });
 
-  it('shows an invitation once, and has the shop remember only what it is checked with', async () => {
+  it("returns an invitation once and stores only its verifier", async () => {
     const { manage, submitted } = aMember();
     const action = { action: 'invite', label: 'CNC', kind: 'invitation', uses: 2, hours: 1 } as const;
     expect(await manage(action)).toEqual({
@@ -79,13 +79,13 @@ describe('a member', () => {
     [{ action: 'replace', id: 'b', by: 'a' }, { type: 'roster.replace' }],
     [{ action: 'leave' }, { type: 'roster.remove', id: 'a', why: 'left' }],
     [{ action: 'revoke', id: 'i-1' }, { type: 'roster.revoke' }],
-  ])('has %o decided by the shop', async (action, command) => {
+  ])("submits %o to the log", async (action, command) => {
     const { manage, submitted } = aMember();
     expect(await manage(action)).toMatchObject({ ok: true });
     expect(submitted).toMatchObject([command]);
   });
 
-  it('passes a refusal on in words', async () => {
+  it("returns a refusal with a message", async () => {
     const answer = await aMember().manage({ action: 'rename', id: 'b', name: 'Office' });
     expect(answer).toEqual({
       ok: false,
@@ -95,19 +95,19 @@ describe('a member', () => {
     });
   });
 
-  it('leaves only while one that stays is on', async () => {
+  it("refuses to leave unless a remaining member is online", async () => {
     const { manage, submitted } = aMember([], 'off');
     expect(await manage({ action: 'leave' })).toMatchObject({ ok: false, code: 'nobodyOn' });
     expect(submitted).toEqual([]);
   });
 
-  it('has nobody replaced by one that leaves', async () => {
+  it("refuses a leaving member as a replacement", async () => {
     const { manage, submitted } = aMember([], 'leaving');
     expect(await manage({ action: 'replace', id: 'c', by: 'b' })).toMatchObject({ code: 'notAMember' });
     expect(submitted).toEqual([]);
   });
 
-  it('removes everybody but itself, and joins no second shop', async () => {
+  it("refuses to remove itself or create a second shop", async () => {
     const { manage, submitted } = aMember();
     expect(await manage({ action: 'remove', id: 'a' })).toMatchObject({ code: 'self' });
     expect(await manage({ action: 'replace', id: 'a', by: 'b' })).toMatchObject({ code: 'self' });

@@ -1,4 +1,4 @@
-/** What somebody at a member's screen may ask for: letting in, inviting, naming, finding, removing, leaving. */
+/** Handles a member's membership actions: approve, invite, rename, find, remove and leave. */
 import { formatAddress } from '../shared/contract/address.ts';
 import {
   type Action,
@@ -14,25 +14,25 @@ import { memberOf } from './membership/roster/roster.ts';
 
 type Of<A extends Action['action']> = Extract<Action, { action: A }>;
 
-/** A new invitation, and what the shop has to remember of it. */
+/** A new invitation and the verifier that the shop stores for it. */
 export type Drawn = Readonly<{ verifier: string; shown: NewInvitation }>;
 
 export type MemberActionPorts = Readonly<{
   self: string;
   roster: () => Roster;
-  /** Whether that member is on, and can take the records. */
+  /** Whether the member is online and can receive the log. */
   isConnected: (id: string) => boolean;
-  /** Resolves with whether that member answers there. */
+  /** Resolves true if the member responds at `address`. */
   find: (id: string, address: Address) => Promise<boolean>;
-  /** Through the log. Rejects with Unavailable or UnknownOutcome. */
+  /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand) => Promise<RosterAnswer>;
-  /** False: there is no such request any more. */
+  /** Returns false if the request no longer exists. */
   decide: (request: string, approved: boolean) => boolean;
-  /** @param forMs how long it will be good for */
+  /** @param forMs the invitation's lifetime */
   draw: (kind: Of<'invite'>['kind'], forMs: number) => Drawn;
 }>;
 
-/** Carries out one action. Rejects as `submit` does. */
+/** Performs one action. Rejects if `submit` does. */
 export async function manageMember(ports: MemberActionPorts, action: Action): Promise<Managed> {
   switch (action.action) {
     case 'approve':
@@ -98,14 +98,15 @@ async function replace(
   { id, by }: Of<'replace'>,
 ): Promise<Managed> {
   if (id === self) return refusedBy('self', memberSaid('itself'));
-  // The rules would give the name to one that is on its way out, even where they then refuse the rest.
+  // The roster rules would rename a leaving member even though they then refuse the rest.
   if (memberOf(roster(), by)?.leaving) return refusedBy('notAMember', memberSaid('notAMember', { id: by }));
   return told(await submit({ type: 'roster.replace', id, by }));
 }
 
 async function leave({ self, roster, isConnected, submit }: MemberActionPorts): Promise<Managed> {
   const staying = roster().members.filter(({ id, leaving }) => id !== self && leaving === null);
-  // Leaving cannot be taken back, and who leaves lets nobody in: with only dead ones to stay, it would never end.
+  // Leaving is irreversible and a leaving node cannot admit joiners, so it could never finish if all
+  // remaining members were dead.
   if (staying.length > 0 && !staying.some(({ id }) => isConnected(id)))
     return refusedBy('nobodyOn', memberSaid('nobodyOn'));
   return told(await submit({ type: 'roster.remove', id: self, why: 'left' }));

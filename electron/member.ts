@@ -1,4 +1,7 @@
-/** Starts the member of a shop that a data directory is: opens its records, begins its boot, runs it. */
+/**
+ * Starts a shop member from its data directory: opens storage, increments the boot counter and runs the
+ * workstation.
+ */
 import { trouble } from '../shared/contract/troubles.ts';
 import type { Finding } from '../shared/contract/health.ts';
 import { watchRoom } from './disk-room.ts';
@@ -21,7 +24,7 @@ export type MemberOptions = Readonly<{
   directory: string;
   http: Address | null;
   link: Address;
-  /** Null: it keeps to its own computer. */
+  /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   findings: readonly Finding[];
   meters: Meters;
@@ -30,11 +33,11 @@ export type MemberOptions = Readonly<{
 }> &
   MemberEvents;
 
-/** Rejects with a BelongingError, a StorageError or an IdentityError, and then holds nothing open. */
+/** Rejects with ShopFileError, StorageError or IdentityError, leaving nothing open. */
 export async function startMember(options: MemberOptions, belonging: Belonging): Promise<RunningWorkstation> {
   const { directory, log, fatal } = options;
   const { clusterId, shop } = belonging.founding;
-  // Before anything is touched: they may have to be put back where they belong.
+  // Check before modifying anything, since misplaced records may need to be moved back.
   const owner = await inDirectory(directory, () => ownerOf(recordsOf(directory)));
   assertNobodyElses(owner, belonging, directory);
   const storage = await openStorage(recordsOf(directory));
@@ -63,7 +66,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
     await storage.close();
     throw cause;
   }
-  // From here on the workstation closes the storage.
+  // From here on, the workstation owns the storage.
   try {
     await noteStarted(directory, belonging, workstation, (note) => (noting = note.catch(fatal)));
   } catch (cause) {
@@ -73,7 +76,7 @@ export async function startMember(options: MemberOptions, belonging: Belonging):
   return workstation;
 }
 
-/** Whoever has lost what it acknowledged must not vote under its old id. */
+/** A node that has lost acknowledged entries must not vote under its old ID. */
 function assertNotLost({ opened }: Storage, { started }: Belonging, directory: string): void {
   const { snapshot, entries, damaged } = opened;
   if (!started || snapshot !== null || entries.length > 0 || damaged) return;
@@ -81,8 +84,8 @@ function assertNotLost({ opened }: Storage, { started }: Belonging, directory: s
 }
 
 /**
- * Once its log holds anything it has records to lose, which whoever joined has only later.
- * @param later is handed the write when that begins then
+ * Sets `started` in shop.json once the log has entries. For a joiner that happens after startup.
+ * @param onDeferred receives the write if it is deferred
  */
 async function noteStarted(
   directory: string,
@@ -100,7 +103,7 @@ async function noteStarted(
   });
 }
 
-/** Another member's records hold its votes. */
+/** Another member's records contain that member's votes. */
 function assertNobodyElses(owner: Owner | null, { node, founding }: Belonging, directory: string): void {
   if (owner === null) return;
   if (owner.clusterId !== founding.clusterId) throw otherShops(directory, owner.shop, founding.shop);
@@ -110,7 +113,7 @@ function assertNobodyElses(owner: Owner | null, { node, founding }: Belonging, d
   );
 }
 
-/** Records from elsewhere must not be taken for this shop's. */
+/** Rejects if the log was bootstrapped by a different shop. */
 async function assertOwnRecords(storage: Storage, { founding, node, joined }: Belonging, directory: string) {
   const held = await foundingOf(storage);
   if (held === null) return;

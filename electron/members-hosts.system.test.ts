@@ -1,4 +1,7 @@
-/** Rationing makes a connection pass through JavaScript, which every change would pay for: members' hosts are spared it. */
+/**
+ * Enforcing a byte limit routes a connection through JavaScript and slows every write, so member hosts are
+ * exempt.
+ */
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { encodeFrame } from './links/frames.ts';
@@ -9,7 +12,7 @@ import { createKeyPair } from './membership/identity/keys.ts';
 import { MAX_STRANGER_BYTES } from './rations/rationed-stream.ts';
 import { startShop } from './testing/shop-processes.ts';
 
-it('a workstation reads all that comes from a member’s host, and only so much from another', async () => {
+it("limits the bytes read from unknown hosts but not from member hosts", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
   const [, port = 0] = shop.ports(await shop.untilLed());

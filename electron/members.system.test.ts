@@ -1,4 +1,4 @@
-/** Who belongs to the shop, managed from the command line against real workstations on this computer. */
+/** Tests the CLI's membership commands against real workstations. */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -31,14 +31,14 @@ async function json(place: Place, ...args: readonly string[]): Promise<unknown> 
 
 async function office(): Promise<Place> {
   const place = await workstation('--found', 'Northside', '--name', 'Office');
-  // It takes nothing before it has elected itself.
+  // It accepts no requests until it has elected itself.
   await until('it works', async () => (await fetch(`http://${place.address}/api/v1/printers`)).ok);
   return place;
 }
 const newcomer = () => workstation('--name', 'CNC-PC');
 
 describe('printraft', () => {
-  it('lets somebody in by digits that are the same on both, and not by others', async () => {
+  it("admits a joiner only if the codes match", async () => {
     const [member, fresh] = [await office(), await newcomer()];
     expect((await run(fresh, 'members')).err).toMatch(/not in a shop yet/);
     const asked = await run(fresh, 'shops', 'join', member.link);
@@ -54,7 +54,7 @@ describe('printraft', () => {
     expect(await json(fresh, 'members')).toMatchObject([{ name: 'Office' }, { name: 'CNC-PC', self: true }]);
   });
 
-  it('invites, renames, says who is always on, removes, and withdraws what that one may know', async () => {
+  it("invites, renames, pins and removes a member, revoking open invitations", async () => {
     const [member, fresh] = [await office(), await newcomer()];
     const made = (await json(member, 'invite', '--label', 'Ben', '--uses', '2')) as { text: string };
     expect(await json(member, 'invitations')).toMatchObject([{ label: 'Ben', usesLeft: 2 }]);
@@ -74,7 +74,7 @@ describe('printraft', () => {
     expect((await run(member, 'members', 'leave', 'Office')).err).toMatch(/only workstation/);
   });
 
-  it('writes a key file that only its user reads, and never over another', async () => {
+  it("writes an owner-only key file and never overwrites one", async () => {
     const member = await office();
     const path = join(await emptyPlace(), 'shop.key');
     expect((await run(member, 'shop-key', path, '--days', '2')).out).toMatch(/valid for 2 days/);

@@ -1,4 +1,4 @@
-/** `/metrics` of real workstations: what Prometheus would read there. */
+/** Scrapes `/metrics` from real workstations. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addPrinter } from './testing/add-printer.ts';
 import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
@@ -28,11 +28,11 @@ const valueOf = (text: string, line: string) =>
   );
 
 describe('/metrics', () => {
-  it('tells of the changes that were made here, the disk, and how far the others are', async () => {
+  it("reports writes, fsyncs and peer state", async () => {
     const before = await metricsOf(1);
     for (let n = 1; n <= 5; n += 1) expect(await addPrinter(shop.url(1), `P-${n}`)).toBe(201);
     const text = await metricsOf(1);
-    // Who belongs is written down as well, if this one came to lead.
+    // A lower bound, because a leader also writes roster changes.
     const written = ['printraft_write_seconds_count', 'printraft_fsync_seconds_count'].map(
       (count) => valueOf(text, count) - valueOf(before, count),
     );
@@ -40,7 +40,7 @@ describe('/metrics', () => {
     expect(valueOf(text, 'printraft_write_seconds_sum')).toBeGreaterThan(0.001);
     expect(valueOf(text, 'printraft_mode{mode="well"}')).toBe(1);
     expect(valueOf(text, 'process_resident_memory_bytes')).toBeGreaterThan(20e6);
-    // Names are what people type.
+    // Names are user input and must be escaped.
     expect(valueOf(text, String.raw`printraft_peer_reachable{peer="PC \"2\""}`)).toBe(1);
     for (const number of shop.numbers) {
       const applied = async () => valueOf(await metricsOf(number), 'printraft_applied_index');
@@ -49,7 +49,7 @@ describe('/metrics', () => {
     }
   });
 
-  it('of all of them know one leader, and count the next', async () => {
+  it("reports exactly one leader and counts leader changes", async () => {
     const leaders = async () =>
       Promise.all(
         shop.numbers
@@ -64,12 +64,12 @@ describe('/metrics', () => {
     await shop.untilLed();
     const after = async () => valueOf(await metricsOf(other), 'printraft_leader_changes_total');
     await until('it is counted', async () => (await after()) > before);
-    await until('who is gone is told', async () =>
+    await until('the peer to be reported unreachable', async () =>
       (await metricsOf(other)).includes(String.raw`printraft_peer_reachable{peer="PC \"${leader}\""} 0`),
     );
   });
 
-  it('is for reading', async () => {
+  it("rejects POST", async () => {
     const [number = 1] = shop.numbers.filter((each) => shop.isRunning(each));
     expect((await fetch(`${shop.url(number)}/metrics`, { method: 'POST' })).status).toBe(405);
   });

@@ -1,12 +1,12 @@
-/** The order in which this computer's network interfaces count. Pure. */
+/** Ranks network interfaces by how likely they are to reach the LAN. Pure. */
 
-/** What containers, virtual machines and VPNs add, as Linux, macOS and Windows call it. */
+/** Names of container, VM and VPN interfaces on Linux, macOS and Windows. */
 const VIRTUAL =
   /^(docker|br-|virbr|lx[cd]br|incusbr|podman|cni|vmnet|vboxnet|bridge\d|u?tun|tap|wg|tailscale|zt|vEthernet|VMware|VirtualBox)/i;
 
 /**
- * The same interfaces, with those last that hardly lead to the shop's LAN: only the first few addresses fit into an invitation,
- * and only the first is shown. None is left out, since a name is only a hint.
+ * Sorts virtual interfaces last, because invitations hold only a few addresses and the UI shows only the
+ * first. None is dropped, since the name is only a hint.
  */
 export function realFirst<T>(
   interfaces: Readonly<Record<string, T>>,
@@ -15,10 +15,10 @@ export function realFirst<T>(
   return Object.entries(interfaces).sort((one, other) => isVirtual(one) - isVirtual(other));
 }
 
-/** What a card gives itself where no router answers (RFC 3927), as on a cable straight to a printer. */
+/** IPv4 link-local addresses (RFC 3927), as on a direct cable to a printer. */
 const SELF_ASSIGNED = /^169\.254\./;
 
-/** The addresses of all of them, those first that likely lead to the shop's LAN: given ones, self-assigned ones, those of virtual cards. */
+/** Returns all addresses in order: assigned, self-assigned, then virtual. */
 export function likeliestFirst<T extends Readonly<{ address: string }>>(
   interfaces: Readonly<Partial<Record<string, readonly T[] | undefined>>>,
 ): readonly T[] {

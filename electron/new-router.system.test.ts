@@ -1,4 +1,4 @@
-/** All workstations get new addresses at once, and no multicast passes: nobody finds anybody by itself. */
+/** All workstations change address at once and multicast is blocked, so discovery cannot help. */
 import { describe, expect, it } from 'vitest';
 import { mayMakeNetworks } from './discovery/testing/namespaces.ts';
 import { computers, founded, invitation, network } from './testing/lan-people.ts';
@@ -10,7 +10,7 @@ const PATIENCE_MS = 60_000;
 const selfOf = (one: LanWorkstation) =>
   until('its answer', async () => (await one.membership())?.members.find(({ self }) => self));
 
-/** Its id, and its address as its own screen shows it. */
+/** Returns the ID and address that the workstation reports for itself. */
 async function shownAt(one: LanWorkstation) {
   const { id, link } = await selfOf(one);
   if (link === null) throw new Error(`${id} shows no address`);
@@ -18,7 +18,7 @@ async function shownAt(one: LanWorkstation) {
 }
 
 describe.runIf(mayMakeNetworks)('a shop with a new router', () => {
-  it('works again once one workstation is told where the others are, even one without a vote', async () => {
+  it("recovers once any workstation, even a learner, is given the new addresses", async () => {
     const lan = network();
     const first = await founded(lan);
     const text = await invitation(first, 'invitation');

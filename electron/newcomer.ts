@@ -1,7 +1,6 @@
 /**
- * Gets this computer into a shop. By digits once, since each try is a guess for somebody in the middle; with a secret
- * again and again, in rounds over everybody who may let it in, until it is in or somebody says for good that it never
- * will be. It founds nothing, and joins nobody but who was meant.
+ * Joins a shop. A join by code is tried once, since each try gives a man in the middle another guess. A join
+ * with a secret retries all candidate members in rounds until it succeeds or is permanently refused.
  */
 import { formatAddress } from '../shared/contract/address.ts';
 import type { Joining } from '../shared/contract/membership.ts';
@@ -21,30 +20,29 @@ import { readKeyFile } from './membership/joining/key-file.ts';
 import type { Refusal, RefusalCode } from './membership/joining/refusal.ts';
 import type { Prospect } from './prospect.ts';
 
-/** Between two rounds; somebody who comes into sight ends the wait. */
+/** Delay between rounds. Discovering a peer ends it early. */
 const ROUND_MS = 2_000;
 /**
- * How often members must say that they do not know a secret: one may have been away when it was made. Fewer than the
- * tries after which they make everybody at this address wait.
+ * Number of unknown-invitation refusals before giving up, since a member may have missed the invitation's
+ * creation. Below the members' per-address lockout threshold.
  */
 const UNKNOWN_ROUNDS = 3;
 
-/** What is worth trying again, where it takes no person to try. */
+/** Refusals that an unattended join retries. */
 const PASSING: readonly RefusalCode[] = [
   ...(['busy', 'noMajority', 'failed', 'timedOut', 'connectionLost', 'tooManyAttempts'] as const),
-  // Of that one member, and not of the shop.
+  // These are specific to one member; another may accept.
   ...(['otherShop', 'updateMember', 'malformed', 'unknownInvitation'] as const),
 ];
 
-/** How somebody gets in. */
 export type Way =
   | Readonly<{ kind: 'digits'; clusterId: string | null; addresses: readonly Address[] }>
   | Readonly<{ kind: 'invitation'; text: string }>
   | Readonly<{ kind: 'keyFile'; path: string }>;
 
-/** One attempt to get in; it tells how far it is until it has ended. */
+/** A running join attempt. */
 export type Attempt = Readonly<{
-  /** The digits are the same on both screens. */
+  /** Confirms that both screens show the same code. */
   confirm: () => void;
   cancel: () => void;
 }>;
@@ -55,18 +53,18 @@ export type AttemptEvents = Readonly<{
 
 export type NewcomerPorts = Readonly<{
   prospect: Prospect;
-  /** Where this computer will listen for the others. */
+  /** The addresses at which this node will accept peers. */
   addresses: () => readonly Address[];
   seen: () => readonly Sighting[];
-  /** Called when `seen` changed; returns how to stop. */
+  /** Subscribes to changes of `seen`. Returns an unsubscribe function. */
   watchSeen: (listener: () => void) => () => void;
   save: JoinOptions['save'];
-  /** It is saved: this computer is a member from now on. */
+  /** Called once the membership has been saved. */
   joined: () => void;
   dial?: typeof joinAt;
 }>;
 
-/** What a round is about. */
+/** The shop to look for and the secret to present. */
 type Search = Readonly<{
   claim: Extract<Claim, { way: 'secret' }>;
   hints: readonly Address[];
@@ -78,7 +76,7 @@ type Try =
   | Readonly<{ kind: 'no'; refusal: Refusal }>
   | Readonly<{ kind: 'nobody'; said: MembershipSaid }>;
 
-/** Begins at once; whatever comes of it is told by `events`, and the attempt itself never rejects. */
+/** Starts a join attempt. Progress and failures are reported through `events`. */
 export function startJoining(ports: NewcomerPorts, way: Way, name: string, events: AttemptEvents): Attempt {
   const newcomer = new Newcomer(ports, name, events);
   void newcomer.run(way);
@@ -108,7 +106,7 @@ class Newcomer implements Attempt {
   };
 
   async run(way: Way): Promise<void> {
-    // Whoever asked has to know of the attempt before it tells anything.
+    // Return the attempt to the caller before emitting any event.
     await Promise.resolve();
     if (way.kind === 'digits') return this.#byDigits(way.addresses, way.clusterId);
     try {
@@ -126,7 +124,7 @@ class Newcomer implements Attempt {
       const result = await this.#try(address, { way: 'digits', clusterId });
       if (this.#isOver() || result.kind === 'in') return;
       last = result.kind === 'no' ? memberSaid('notLetIn', { refusal: result.refusal }) : result.said;
-      // Somebody was asked, and each further one would be another guess.
+      // A member responded. Trying another would give an attacker a second guess.
       if (result.kind === 'no') break;
     }
     this.#failed(last);
@@ -158,7 +156,7 @@ class Newcomer implements Attempt {
     }
   }
 
-  /** Where the invitation says, and whoever is in sight; who they are they have to prove. */
+  /** Discovered peers plus the invitation's addresses. Each must still authenticate. */
   #addressesFor({ claim, hints }: Search): readonly Address[] {
     const members = this.#ports.seen().filter(({ clusterId }) => {
       return clusterId !== null && (claim.clusterId === null || clusterId === claim.clusterId);
@@ -190,7 +188,7 @@ class Newcomer implements Attempt {
     return { kind: 'in' };
   }
 
-  /** @param untilSeen whether somebody who comes into sight ends it */
+  /** @param wakeOnDiscovery whether discovering a peer ends the pause */
   #pause(ms: number, untilSeen: boolean): Promise<void> {
     return new Promise((resolve) => {
       const unwatch = untilSeen ? this.#ports.watchSeen(() => this.#wakeUp()) : () => undefined;
@@ -230,7 +228,7 @@ async function searchFor(way: Exclude<Way, { kind: 'digits' }>): Promise<Search>
   return { claim: { way: 'secret', clusterId: null, authority, id, secret }, hints: addresses, shop };
 }
 
-/** The text is no invitation; the message is one sentence, `said` the same for any language. */
+/** Invalid invitation text. Carries a translatable form of its message. */
 class InvitationError extends Error {
   override readonly name = 'InvitationError';
   readonly said: MembershipSaid;
@@ -241,7 +239,6 @@ class InvitationError extends Error {
   }
 }
 
-/** What a failure is told as. */
 function saidBy(cause: unknown): MembershipSaid {
   if (cause instanceof InvitationError || cause instanceof JoinDialError) return cause.said;
   const { message, why } = causeSaid(cause);

@@ -1,4 +1,4 @@
 import { randomBytes } from 'node:crypto';
 
-/** An id for a workstation that nobody else has. */
+/** Generates a random workstation ID. */
 export const newNodeId = (): string => `n-${randomBytes(6).toString('hex')}`;

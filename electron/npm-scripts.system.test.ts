@@ -1,6 +1,6 @@
 /**
- * What npm is told reaches the workstation: whoever runs `npm start` under a supervisor, a container or a
- * script knows npm's process only, and a shell between the two would die without passing a signal on.
+ * Signals sent to npm must reach the workstation. Supervisors and containers know only npm's PID, and an
+ * intermediate shell would die without forwarding them.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +16,7 @@ import { WINDOWLESS } from './testing/windowless.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-/** A script of package.json with the build that the suite has made, in front of it npm. */
+/** Runs an npm script against the test suite's build. */
 async function npm(script: readonly string[], data: string) {
   const [http, link] = await freePorts(2);
   const own = ['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
@@ -55,7 +55,7 @@ it.each([
   ['npm start', 'SIGINT', ['start']],
   ['npm run node', 'SIGTERM', ['run', 'node']],
 ] as const)(
-  '%s that gets %s stops its workstation cleanly and leaves nobody behind',
+  "%s stops cleanly on %s and leaves no process behind",
   async (_, signal, script) => {
     const { child, pid, pidFile } = await npm(script, await emptyPlace());
     const ended = once(child, 'exit');

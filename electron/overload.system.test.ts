@@ -1,6 +1,6 @@
 /**
- * Far more is asked of a workstation than its queues hold (docs/performance.md), while two of three are silent and
- * nothing can be confirmed. The silence ends when everybody has had an answer.
+ * Floods the leader beyond its queue limits while both followers are frozen, so that nothing can commit. They
+ * resume once every request has a response.
  */
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
@@ -13,22 +13,21 @@ import { fetchMetrics } from './testing/metrics.ts';
 import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
 import { until } from './testing/until.ts';
 
-/** As many as there may be on one workstation. */
+/** The maximum number of UI connections per workstation. */
 const CONSOLES = 64;
-/** Of each console at once, which is what it may have; together six times what may be under way. */
+/** The per-connection limit. In total this is six times the in-flight window. */
 const CHANGES = 100;
-/** In each change of a console: some 9 KB. */
+/** Printers per command, about 9 KB. */
 const PRINTERS = 15;
-/** REST calls that come before the consoles' changes, and after. With the consoles, nearly all connections there may be. */
+/** REST calls sent before and after the UI commands. Together they nearly reach the connection limit. */
 const EARLY = 200;
 const LATE = 700;
 /**
- * Bytes that a workstation may take on top of what it had. The changes that may be under way are 9 MB as text and three
- * times that as objects, the leader's log takes 16 MiB without a majority, and what was read and refused is garbage
- * until it is collected: some 50 MB. All changes of the consoles as objects would be 170 MB.
+ * Allowed memory growth in bytes. In-flight commands take 9 MB as text and 27 MB as objects, the uncommitted
+ * log 16 MiB, and garbage from rejected requests about 50 MB. Retaining every command would take 170 MB.
  */
 const MAX_GROWTH = 120e6;
-/** Everybody has an answer after some 8 s; this is for a machine that has much else to do. */
+/** Normally about 8 s; this allows for a busy machine. */
 const PATIENCE_MS = 60_000;
 
 const WHOLE_SECONDS = /^[1-9]\d*$/;
@@ -37,10 +36,10 @@ const models = (name: string, count: number) => Array.from({ length: count }, (_
 let shop: ShopProcesses;
 let url: string;
 const lines: ConsoleLine[] = [];
-/** The first answer to each REST call, and to each change of a console, by the model that was asked for. */
+/** The first response to each REST call and UI command, by printer model. */
 const answers = new Map<string, Answer>();
 const told = new Map<string, string>();
-/** What was seen while they waited: answers to reads, and the most that there was of each. */
+/** Read statuses and peak values sampled during the overload. */
 const during = { reads: new Set<number>(), changes: 0, memory: 0 };
 let memoryBefore: number;
 let oneTooMany: IncomingMessage;
@@ -64,7 +63,7 @@ async function refusedConsole(): Promise<IncomingMessage> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, { origin: url });
   const signal = AbortSignal.timeout(PATIENCE_MS);
   const [, response] = (await once(socket, 'unexpected-response', { signal })) as [unknown, IncomingMessage];
-  // To ws, an end before it was open is an error.
+  // ws emits an error if terminated before it opens.
   socket.on('error', () => undefined).terminate();
   return response;
 }
@@ -94,7 +93,7 @@ beforeAll(async () => {
   const others = shop.numbers.filter((number) => number !== leader);
   for (const number of others) shop.signal(number, 'SIGSTOP');
   const early = models('early', EARLY).map(call);
-  // It still leads, and appends these: nobody can know what comes of them.
+  // The node is still leader and appends these, so their outcome is unknown.
   await until('changes under way', async () => (await load()).changes > 0);
   let isOver = false;
   const all = Promise.all([
@@ -103,7 +102,7 @@ beforeAll(async () => {
     ...models('late', LATE).map(call),
     read('linearizable').then((answer) => (upToDate = answer)),
   ]).finally(() => (isOver = true));
-  const watching = until('an answer to everybody', () => watch().then(() => isOver), PATIENCE_MS);
+  const watching = until('all responses', () => watch().then(() => isOver), PATIENCE_MS);
   await Promise.all([all, watching]);
   for (const number of others) shop.signal(number, 'SIGCONT');
 });
@@ -112,8 +111,8 @@ afterAll(async () => {
   await shop.stopAll();
 });
 
-describe('a workstation of which too much is asked', () => {
-  it('answers every call, and says to whom it refuses when to come again', () => {
+describe("an overloaded workstation", () => {
+  it("responds to every REST call, with Retry-After on 503", () => {
     const all = [...answers.values()];
     const refused = all.filter(({ status }) => status === 503);
     console.info(`${refused.length} of ${all.length} calls were refused`);
@@ -123,14 +122,14 @@ describe('a workstation of which too much is asked', () => {
     for (const { retryAfter } of refused) expect(retryAfter).toMatch(WHOLE_SECONDS);
   });
 
-  it('answers every console', () => {
+  it("responds to every UI command", () => {
     expect(told.size).toBe(CONSOLES * CHANGES);
     const errors = [...new Set(told.values())];
     expect(errors).toContainEqual(expect.stringMatching(/^unavailable: too many changes are under way/));
     expect(errors.filter((error) => !/^(unavailable|unknownOutcome): /.test(error))).toEqual([]);
   });
 
-  it('counts each change that it did not answer', async () => {
+  it("counts every failed write", async () => {
     const valueOf = await fetchMetrics(url);
     const inDoubt =
       [...answers.values()].filter(({ status }) => status === 504).length +
@@ -141,25 +140,25 @@ describe('a workstation of which too much is asked', () => {
     );
   });
 
-  it('lets no more consoles in than it has room for, and says when to come again', () => {
+  it("rejects excess UI connections with Retry-After", () => {
     expect(oneTooMany.statusCode).toBe(503);
     expect(oneTooMany.headers['retry-after']).toMatch(WHOLE_SECONDS);
   });
 
-  it('shows what it knows meanwhile, and says when to ask again for what the others may know', () => {
+  it("serves local reads and rejects linearizable reads with Retry-After", () => {
     expect(during.reads).toEqual(new Set([200]));
     expect(upToDate.status).toBe(503);
     expect(upToDate.retryAfter).toMatch(WHOLE_SECONDS);
   });
 
-  it('has no more changes under way than it may, and takes no more memory than they need', () => {
+  it("bounds in-flight commands and memory", () => {
     const growth = during.memory - memoryBefore;
     console.info(`${during.changes} changes, ${Math.round(growth / 1e6)} MB`);
     expect(during.changes).toBeLessThanOrEqual(WINDOW);
     expect(growth).toBeLessThan(MAX_GROWTH);
   });
 
-  it('does once what comes again under the same key, and never what it refused', async () => {
+  it("applies retried keys exactly once and never applies rejected commands", async () => {
     await Promise.all([...answers].map(([model, first]) => askOn(url, model, first)));
     const refused = new Set(
       [...told].filter(([, error]) => error.startsWith('unavailable')).map(([model]) => model),

@@ -15,13 +15,13 @@ const INTERFACES = {
   gone: undefined,
 };
 
-describe('where others can dial this computer', () => {
-  it('is each address of each link, without its own loopback and what is link-local', () => {
+describe("ownAddresses", () => {
+  it("lists all addresses except loopback and IPv6 link-local", () => {
     const hosts = ownAddresses({ host: '::', port: 7100 }, INTERFACES).map(({ host }) => host);
     expect(hosts).toEqual(['192.168.1.5', '10.0.0.7', '2001:db8::5']);
   });
 
-  it('begins with the LAN, however many bridges containers have made before it', () => {
+  it("puts LAN addresses before container bridges", () => {
     const bridges = ['docker0', 'br-1f2e', 'virbr0', 'vEthernet (WSL)'].map(
       (name, n) => [name, [info(`172.${17 + n}.0.1`)]] as const,
     );
@@ -29,25 +29,25 @@ describe('where others can dial this computer', () => {
     expect(own.map(({ host }) => host).slice(0, 3)).toEqual(['192.168.1.5', '10.0.0.7', '172.17.0.1']);
   });
 
-  it('has an address that a card gave itself behind those from a router, and before a bridge', () => {
+  it("ranks self-assigned addresses after assigned ones and before bridges", () => {
     const cards = { docker0: [info('172.17.0.1')], eth0: [info('169.254.9.9')], wlan0: [info('10.0.0.7')] };
     const own = ownAddresses({ host: '0.0.0.0', port: 1 }, cards);
     expect(own.map(({ host }) => host)).toEqual(['10.0.0.7', '169.254.9.9', '172.17.0.1']);
   });
 
-  it('has no IPv6 where links listen on IPv4 alone', () => {
+  it("omits IPv6 when bound to IPv4 only", () => {
     expect(ownAddresses({ host: '0.0.0.0', port: 7101 }, INTERFACES)).toEqual([
       { host: '192.168.1.5', port: 7101 },
       { host: '10.0.0.7', port: 7101 },
     ]);
   });
 
-  it('is the one address that links are bound to', () => {
+  it("returns only the bound address if it is not a wildcard", () => {
     const bound = { host: '127.0.0.1', port: 7100 };
     expect(ownAddresses(bound, INTERFACES)).toEqual([bound]);
   });
 
-  it('is nowhere while no link is up, and never more than a roster keeps', () => {
+  it("is empty with no interface up, and capped at the roster limit", () => {
     expect(ownAddresses({ host: '0.0.0.0', port: 1 }, { lo: INTERFACES.lo })).toEqual([]);
     const many = Array.from({ length: 20 }, (_, n) => info(`10.0.0.${n}`));
     expect(ownAddresses({ host: '0.0.0.0', port: 1 }, { eth0: many })).toHaveLength(8);
@@ -59,26 +59,26 @@ describe('where others can dial this computer', () => {
     ['::1', true],
     ['0.0.0.0', false],
     ['12.7.0.1', false],
-  ])('knows whether only itself can reach %s: %s', (host, is) => expect(isLoopback(host)).toBe(is));
+  ])("isLoopback(%s) is %s", (host, is) => expect(isLoopback(host)).toBe(is));
 });
 
-describe('an address is lost', () => {
+describe("LostAddressTracker", () => {
   const [CABLE, WIFI] = ['192.168.1.7', '192.168.1.57'];
-  /** What is lost at each look. */
+  /** Returns the hosts lost at each poll. */
   const lostWith = (...looks: readonly (readonly string[])[]) => {
     const losses = new AddressLosses();
     return looks.map((hosts) => losses.given(hosts.map((host) => ({ host, port: 7100 }))));
   };
 
-  it('once, when it goes and another one stays', () => {
+  it("reports a lost address once if another remains", () => {
     expect(lostWith([CABLE], [CABLE, WIFI], [WIFI], [WIFI])).toEqual([[], [], [CABLE], []]);
   });
 
-  it('when another one comes, where it was the last', () => {
+  it("reports the last address only when a different one appears", () => {
     expect(lostWith([CABLE], [], [WIFI])).toEqual([[], [], [CABLE]]);
   });
 
-  it('not where it was the last, and comes back', () => {
+  it("does not report the last address if it comes back", () => {
     expect(lostWith([WIFI], [], [WIFI]).flat()).toEqual([]);
   });
 });

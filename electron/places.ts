@@ -1,4 +1,4 @@
-/** Where a workstation listens: what was asked for, else what its shop knows it by, else the usual places. */
+/** Resolves listen addresses: from flags, else from the shop's records, else the defaults. */
 import { causeSaid, type Trouble, Troubled, trouble } from '../shared/contract/troubles.ts';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -13,10 +13,10 @@ export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
 export const DEFAULT_LINK: Address = { host: '0.0.0.0', port: 7100 };
 
 export type Asked = Readonly<{ http: Address | undefined; link: Address | undefined }>;
-/** `linkMayMove`: nobody was told this port, so the next free one does as well. */
+/** `linkMayMove`: no peer expects this port, so the next free one may be used. */
 export type Places = Readonly<{ http: Address; link: Address; linkMayMove: boolean }>;
 
-/** Pure. In a shop of several, the others dial where the shop's first entry says. */
+/** In a multi-node shop, peers dial the addresses in the first log entry. Pure. */
 export function placesFor(asked: Asked, belonging: Belonging | null): Places {
   const members = belonging?.founding.members ?? [];
   const own = members.length > 1 ? members.find(({ id }) => id === belonging?.node) : undefined;
@@ -27,12 +27,15 @@ export function placesFor(asked: Asked, belonging: Belonging | null): Places {
   };
 }
 
-/** The console or the links cannot be where they shall be; the message is one sentence for the user. */
+/** A listen address is unavailable. The message is shown to the user. */
 export class PlaceError extends Troubled {
-  override readonly name = 'PlaceError';
+  override readonly name = 'ListenAddressError';
 }
 
-/** Where HTTP can be served: the address, with a real port for 0. Rejects with ListenError (not loopback) or PlaceError (taken, or not for this user). */
+/**
+ * Checks that HTTP can bind, and resolves port 0. Rejects with ListenError (not loopback) or
+ * ListenAddressError (in use or not permitted).
+ */
 export async function freeHttp(address: Address): Promise<Address> {
   const host = assertHttpHost(address.host);
   try {
@@ -42,7 +45,7 @@ export async function freeHttp(address: Address): Promise<Address> {
   }
 }
 
-/** Where HTTPS can be served: the address, with a real port for 0. Rejects with PlaceError. */
+/** Checks that LAN HTTPS can bind, and resolves port 0. Rejects with ListenAddressError. */
 export async function freeLan(address: LanAddress): Promise<LanAddress> {
   const { host, port } = address;
   try {
@@ -53,12 +56,12 @@ export async function freeLan(address: LanAddress): Promise<LanAddress> {
   }
 }
 
-/** How many ports are tried where the link's may move. */
+/** Number of further ports to try if `linkMayMove` is set. */
 const LINK_TRIES = 100;
 
 /**
- * Where links can listen: the address itself, or with `linkMayMove` the next free port.
- * Rejects with LinkAddressError (not loopback) or PlaceError.
+ * Returns the peer address, or the next free port if `linkMayMove` is set. Rejects if the address is invalid,
+ * or with ListenAddressError if it is unavailable.
  */
 export async function freeLink({ link, linkMayMove }: Places, taken: Address): Promise<Address> {
   assertLinkAddress(link, 'listen');
@@ -79,7 +82,7 @@ export async function freeLink({ link, linkMayMove }: Places, taken: Address): P
   throw failure ?? new PlaceError(trouble('noPort', { port: link.port }));
 }
 
-/** Whether a program could listen there now. */
+/** Whether the address can be bound right now. */
 export async function isFree(address: Address): Promise<boolean> {
   return tryListen(address).then(
     () => true,
@@ -87,7 +90,7 @@ export async function isFree(address: Address): Promise<boolean> {
   );
 }
 
-/** Listens there for a moment and gives the port; rejects with the system's error where that is not possible. */
+/** Binds briefly and returns the port. Rejects with the system error. */
 async function tryListen(address: Readonly<{ host?: string; port: number }>): Promise<number> {
   const server = createServer();
   server.listen({ ...address, exclusive: true });
@@ -98,7 +101,7 @@ async function tryListen(address: Readonly<{ host?: string; port: number }>): Pr
   return port;
 }
 
-/** One sentence still, with what to do about it. */
+/** Adds a hint about which flag to change. */
 function advised(cause: Error, flag: string): Trouble {
   const { message, why } = causeSaid(cause);
   return trouble('chooseAnother', { what: why ?? message.replace(/\.$/, ''), flag });

@@ -1,4 +1,4 @@
-/** What every entry does around a running node: paths of the build, signals, the last sentence. */
+/** Process-level code shared by the entry points: build paths, signals and fatal errors. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { messageOf } from '../shared/contract/message-of.ts';
@@ -8,26 +8,25 @@ import type { Address } from './links/types.ts';
 import { createLogger, writeToStderr } from './logging/logger.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
 
-/** Where the built console lies beside the built entries, or null. */
+/** Returns the directory of the built web UI, or null if it is not built. */
 export function consoleDirectory(): string | null {
   const directory = fileURLToPath(new URL('../renderer/', import.meta.url));
   return existsSync(directory) ? directory : null;
 }
 
-/** One sentence on stderr. */
 export const say = (sentence: string) => process.stderr.write(`${sentence}\n`);
 
-/** One sentence on stderr, then the end. */
+/** Prints a one-line error and exits with 1. */
 export function die(cause: unknown): never {
   say(`printraft: ${messageOf(cause)}`);
   process.exit(1);
 }
 
-/** Runs a node until a signal or a failure ends the process. Resolves when HTTP answers. */
+/** Runs a node until a signal or failure ends the process. Resolves once HTTP is listening. */
 export async function runProcess(
   options: Omit<NodeOptions, 'console' | 'build' | 'log' | 'fatal' | 'httpMayBeOff'>,
 ): Promise<RunningNode & { http: Address }> {
-  // Whoever listened may be gone (a closed terminal): no reason to end a workstation.
+  // A closed terminal must not stop the workstation.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
     process.on(event, (cause: unknown) => crash(options.directory, cause));
@@ -43,12 +42,12 @@ export async function runProcess(
       .then((running) => running.stop())
       .then(
         () => process.exit(code),
-        // After a failure the first sentence is the one that counts.
+        // After a failure, report only the original error.
         (cause: unknown) => (code === 0 ? die(cause) : process.exit(code)),
       );
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => end(0));
-  // What tells a window that this computer goes to sleep tells nobody without one: a service manager's hook does.
+  // A headless node gets no power events, so a service manager hook signals sleep and wake.
   const rests = (how: 'sleep' | 'wake') => {
     void starting.then((running) => running[how]()).catch(() => undefined);
   };
@@ -67,14 +66,14 @@ export async function runProcess(
   try {
     const running = await starting;
     const { http } = running;
-    if (http === null) throw new Error('HTTP is off, which only a workstation with a window may be.');
+    if (http === null) throw new Error('A headless workstation requires HTTP.');
     return { ...running, http };
   } catch (cause) {
     return die(cause);
   }
 }
 
-/** A fault in the program: see `crash.ts`. */
+/** Handles an uncaught error: see `crash.ts`. */
 function crash(directory: string, cause: unknown): never {
   say(`printraft: ${keepCrash(directory, cause)}`);
   process.exit(1);

@@ -7,7 +7,7 @@ import { MAX_CHAIN } from './membership/identity/judge.ts';
 import { createKeyStore } from './membership/identity/key-store.ts';
 import { createProspect, keepGrant } from './prospect.ts';
 
-it('a newcomer keeps what a shop hands over that many have left, each with a new authority behind it', async () => {
+it("saveGrant keeps the newest certificates of a CA chain that exceeds the store limit", async () => {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-prospect-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   const newest = await createAuthority({ clusterId: 'cluster-1', generation: 0 });

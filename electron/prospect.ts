@@ -1,4 +1,6 @@
-/** Who this computer will be once a shop lets it in: drawn once, so that trying again is no second workstation. */
+/**
+ * The identity that this node joins with. Generated once, so that a retry does not create a second member.
+ */
 import { selfSigned } from './membership/identity/authority.ts';
 import { fingerprintOf } from './membership/identity/fingerprint.ts';
 import { MAX_CHAIN } from './membership/identity/judge.ts';
@@ -10,9 +12,9 @@ import { newNodeId } from './node-id.ts';
 export type Prospect = Readonly<{
   node: string;
   privateKey: string;
-  /** Signed by itself: enough to prove who speaks. */
+  /** Self-signed, which is enough to prove possession of the key. */
   certificate: string;
-  /** Of its public key, as the roster names it. */
+  /** Public key fingerprint, as stored in the roster. */
   key: string;
 }>;
 
@@ -27,7 +29,7 @@ export async function createProspect(): Promise<Prospect> {
   };
 }
 
-/** Puts what a shop handed over into the key store, durably. Rejects with IdentityError. */
+/** Durably stores the credentials granted by a shop. Rejects with IdentityError. */
 export async function keepGrant(
   store: KeyStore,
   { node, privateKey }: Prospect,
@@ -35,7 +37,7 @@ export async function keepGrant(
 ): Promise<void> {
   const { leaf, chain, authorityKey } = grant;
   const boot = { counter: 0, nonce: 'never started' };
-  // Each departure adds an authority, and the store takes only so many. Links go by the roster's.
+  // Each removal adds a CA and the store's chain is bounded. Peer connections use the roster's full chain.
   await store.writeNode({ node, key: privateKey, leaf, chain: chain.slice(-MAX_CHAIN), boot });
   const authority: AuthorityKey = { generation: authorityKey.generation, privateKey: authorityKey.key };
   await store.writeAuthority(authority);

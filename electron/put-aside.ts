@@ -1,18 +1,17 @@
-/** Puts a former member's records aside, so that this computer can join anew, as another workstation. */
+/** Archives a former member's data so that this machine can join as a new workstation. */
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from './storage/errors.ts';
 import { listDirectory } from './storage/files.ts';
 
-/** What makes a directory a member; who it belongs to goes last. */
+/** A member's files. shop.json moves last. */
 const PARTS = ['records', 'identity', 'shop.json'] as const;
-/** Where it is gathered: while this is there, a move is not finished. */
+/** Staging directory. Its presence marks an unfinished move. */
 const UNFINISHED = 'former.tmp';
 
 /**
- * Moves it into a folder of its own beside what else is there; nothing is deleted. Rejects with the system's error,
- * and may be asked again.
- * @returns that folder
+ * Moves the member's files into a timestamped subdirectory and returns its path. Deletes nothing. Rejects
+ * with the system error; safe to retry.
  */
 export async function putAside(directory: string, now: Date = new Date()): Promise<string> {
   const gathered = join(directory, UNFINISHED);
@@ -27,7 +26,7 @@ export async function putAside(directory: string, now: Date = new Date()): Promi
   return aside;
 }
 
-/** Ends a move that a crash has cut off: half a member does not start. As `putAside`; null where there is none. */
+/** Completes a move interrupted by a crash. Returns the archive's path, or null if none was pending. */
 export async function finishPuttingAside(directory: string): Promise<string | null> {
   return (await listDirectory(directory)).includes(UNFINISHED) ? putAside(directory) : null;
 }

@@ -12,7 +12,7 @@ async function directory(): Promise<string> {
   return made;
 }
 
-it('records are nobody’s until they are claimed', async () => {
+it("has no owner until one is written", async () => {
   const records = await directory();
   expect(await ownerOf(records)).toBeNull();
   expect(await ownerOf(join(records, 'nowhere'))).toBeNull();
@@ -21,7 +21,7 @@ it('records are nobody’s until they are claimed', async () => {
   expect(await ownerOf(records)).toMatchObject(owner);
 });
 
-it('a note that cannot be read keeps nobody from working', async () => {
+it("treats a corrupt owner file as absent", async () => {
   const records = await directory();
   for (const text of ['', 'null', '{"format":1,"node":"w-2"}', '{"format":1,"node":"w-2","crc":"0123"}']) {
     await writeFile(join(records, 'owner.json'), text);
@@ -29,7 +29,7 @@ it('a note that cannot be read keeps nobody from working', async () => {
   }
 });
 
-it('a newer one is left as it is', async () => {
+it("rejects a newer format and leaves the file untouched", async () => {
   const records = await directory();
   const text = JSON.stringify(seal({ format: 2, owner: 'w-1' }));
   await writeFile(join(records, 'owner.json'), text);

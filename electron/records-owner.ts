@@ -1,6 +1,6 @@
 /**
- * Whose records these are, beside them: a log holds the votes of one workstation, and under another's id these would
- * be votes that were never cast, and votes that were could be cast again.
+ * `owner.json` ties a log to its node. The log holds that node's votes, so running it under another ID could
+ * invent votes or allow double voting.
  */
 import { trouble } from '../shared/contract/troubles.ts';
 import { join } from 'node:path';
@@ -16,14 +16,13 @@ const Owner = z.object({
   clusterId: z.string().min(1).max(64),
   shop: z.string().min(1).max(80),
 });
-/** A workstation of a shop. */
 export type Owner = Readonly<Omit<z.output<typeof Owner>, 'format'>>;
 
 const pathIn = (records: string): string => join(records, 'owner.json');
 
 /**
- * Whose the records are; null: nothing says so. A note that cannot be read says nothing.
- * @throws NewerFormatError; the system's error
+ * Returns the owner, or null if the file is missing or corrupt.
+ * @throws NewerFormatError or a system error
  */
 export async function ownerOf(records: string): Promise<Owner | null> {
   const text = await readTextFile(pathIn(records));
@@ -35,9 +34,9 @@ export async function ownerOf(records: string): Promise<Owner | null> {
 }
 
 /**
- * Notes whose the records are, durably.
+ * Durably writes the owner file.
  * @param records an existing directory
- * @throws the system's error
+ * @throws a system error
  */
 export function claimRecords(records: string, { node, clusterId, shop }: Owner): Promise<void> {
   return writeAtomically(pathIn(records), JSON.stringify(seal({ format: FORMAT, node, clusterId, shop })));

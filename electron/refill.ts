@@ -1,4 +1,4 @@
-/** What a workstation does whose records are known to be wrong: it has the others fill them in anew. */
+/** Prepares a diverged workstation to resync from its peers. */
 import { trouble } from '../shared/contract/troubles.ts';
 import { type Belonging, writeBelonging } from './found.ts';
 import { inDirectory, recordsOf } from './in-directory.ts';
@@ -6,13 +6,16 @@ import { StorageError } from './storage/errors.ts';
 import { layout } from './storage/files.ts';
 import { forgetRecords, forgottenAt } from './storage/forget.ts';
 
-/** Whoever differs again so soon would go on like that, and lose what was put aside first. */
+/**
+ * A node that diverges again this soon is likely faulty, and another resync would overwrite the first
+ * archive.
+ */
 const AGAIN_MS = 24 * 3_600_000;
 
 /**
- * Puts a stopped member's records aside, durably.
- * @param belonging what it is from now on
- * @throws StorageError, also where it has done so within a day
+ * Durably archives a stopped member's records.
+ * @param membership the record to restart with
+ * @throws StorageError, including if the last resync was less than a day ago
  */
 export async function putRecordsAside(directory: string, belonging: Belonging): Promise<void> {
   const records = recordsOf(directory);

@@ -23,7 +23,7 @@ function replaying() {
   };
 }
 
-it('waits for the index, over entries and a snapshot, and watches no longer than that', async () => {
+it("resolves once entries or a snapshot reach the index, then unsubscribes", async () => {
   const state = replaying();
   let done = false;
   const waiting = untilApplied(state, 10).then(() => (done = true));
@@ -36,7 +36,7 @@ it('waits for the index, over entries and a snapshot, and watches no longer than
   expect(state.watchers.size).toBe(0);
 });
 
-it('does not wait for what is applied already', async () => {
+it("resolves immediately if the index is already applied", async () => {
   const state = replaying();
   await untilApplied(state, 0);
   expect(state.watchers.size).toBe(0);

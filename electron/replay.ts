@@ -1,7 +1,6 @@
-/** The time between a start and the moment when the records are what they were when the node stopped. */
+/** Waits for log replay after a restart. */
 import type { Watcher } from './workstation-interface.ts';
 
-/** What is watched: the index applied so far, and who is to be told of changes. */
 export type Replaying = Readonly<{
   appliedIndex: () => number;
   watch: (watcher: Watcher) => () => void;

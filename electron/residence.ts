@@ -1,6 +1,6 @@
 /**
- * Where this workstation belongs, for as long as the program runs: to no shop, to one, or to one no more. It goes from
- * one to the other, and screens and REST keep their connection meanwhile (`switchboard.ts`).
+ * Moves the workstation between the unjoined, member and former member states. Clients stay connected across
+ * transitions (`workstation-proxy.ts`).
  */
 import { trouble } from '../shared/contract/troubles.ts';
 import { computerName } from './computer-name.ts';
@@ -21,29 +21,29 @@ import type { Workstation } from './workstation-interface.ts';
 import type { JoinOptions } from './membership/joining/join.ts';
 
 export type ResidencePorts = Readonly<{
-  /** What this workstation is called unless another name is chosen. */
+  /** The default workstation name. */
   name: string;
   findings: readonly Finding[];
-  /** Null: it keeps to its own computer. */
+  /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
-  /** Where it listens as a member; found out when that is first needed, and then kept. */
+  /** The peer listen address, resolved on first use and then cached. */
   link: () => Promise<Address>;
-  /** The addresses that others may dial for that. */
+  /** Returns the addresses that peers can dial for a listen address. */
   addressesOf: (link: Address) => readonly Address[];
-  /** Starts the member that the directory is; the events may come even before it resolves. */
+  /** Starts the member. Events may fire before the promise resolves. */
   startMember: (belonging: Belonging, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
-  /** Puts a stopped member's records aside, durably, for the others to fill in anew. */
+  /** Durably archives a stopped member's records so that it resyncs from its peers. */
   forget: (belonging: Belonging) => Promise<void>;
-  /** Notes, durably, that a stopped member's disk is a copy. */
+  /** Durably marks a stopped member's disk as a clone. */
   noteCopy: (belonging: Belonging) => Promise<void>;
-  /** Makes a shop, durably. */
+  /** Creates and persists a shop. */
   found: (shop: string, name: string, link: Address) => Promise<Belonging>;
-  /** Writes what makes this computer that prospect's member, durably. */
+  /** Persists the credentials and membership granted to `identity`. */
   saveGrant: (prospect: Prospect, ...grant: Parameters<JoinOptions['save']>) => Promise<Belonging>;
-  /** Puts a former member's records aside. */
+  /** Archives a former member's data. */
   putAside: () => Promise<void>;
   log: Logger;
-  /** A change that cannot be undone has failed half way; the process has to end. */
+  /** Called if an irreversible transition fails midway. The process must exit. */
   fatal: (cause: unknown) => void;
 }>;
 
@@ -55,7 +55,7 @@ export class Residence {
   #current: Member | Newcomer;
   #switchboard: Switchboard | null = null;
   #stopped = false;
-  /** Whatever changes where this workstation belongs does so behind what does already. */
+  /** Serialises state transitions. */
   #turn: Promise<unknown> = Promise.resolve();
 
   private constructor(ports: ResidencePorts, first: Newcomer) {
@@ -63,10 +63,10 @@ export class Residence {
     this.#current = first;
   }
 
-  /** Starts as a member where there is a belonging. Rejects as `startMember` does. */
+  /** Starts as a member if `membership` is set. Rejects if `startMember` does. */
   static async open(ports: ResidencePorts, belonging: Belonging | null): Promise<Residence> {
     const residence = new Residence(ports, { kind: 'lobby', workstation: createLobby(nobody(ports)) });
-    // What such a member finds out while it starts is behind its start, like anything that changes where it belongs.
+    // Queued, so that events raised during startup are handled after it.
     residence.#current = await residence.#next<Member | Newcomer>(() => {
       if (belonging === null) return residence.#lobby(null);
       return belonging.copy ? residence.#lobby(formerOf(belonging, 'copy')) : residence.#member(belonging);
@@ -79,12 +79,12 @@ export class Residence {
     return this.#board;
   }
 
-  /** The shop's name; null: none. */
+  /** The shop's name, or null if unjoined. */
   get shop(): string | null {
     return this.#current.kind === 'member' ? this.#current.belonging.founding.shop : null;
   }
 
-  /** Gets into a shop without anybody at the screen, if there is none yet. */
+  /** Starts an unattended join if unjoined. */
   joinBy(way: Way): void {
     if (this.#current.kind === 'lobby') this.#current.workstation.joinBy(way, this.#ports.name);
   }
@@ -106,7 +106,7 @@ export class Residence {
   }
 
   get #board(): Switchboard {
-    if (this.#switchboard === null) throw new Error('open() makes it');
+    if (this.#switchboard === null) throw new Error('open() has not finished');
     return this.#switchboard;
   }
 
@@ -116,7 +116,7 @@ export class Residence {
     else workstation.close();
   }
 
-  /** One after the other; what was asked for once this program stops is not done. */
+  /** Runs `work` after earlier transitions. Rejects if the node is stopping. */
   #next<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#turn
       .catch(() => undefined)
@@ -139,7 +139,8 @@ export class Residence {
   }
 
   #end(belonging: Belonging, why: Ended): Promise<void> {
-    // The only one of a shop pushes nobody out, and has nowhere to join: its identity is from a backup.
+    // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
+    // backup.
     const staysCopy = why === 'copy' && this.#current.workstation.health().members.length > 1;
     return this.#replace(async () => {
       if (staysCopy) await this.#ports.noteCopy(belonging).catch(this.#ports.fatal);
@@ -172,7 +173,7 @@ export class Residence {
     const diverged = (roster: Roster) => {
       if (over) return;
       over = true;
-      // From its own log it could not tell any more by whom it is to be trusted.
+      // Keep the roster, since the node needs it to authenticate peers once its log is gone.
       const again = { ...belonging, joined: roster, started: true };
       this.#next(() => this.#refill(again)).catch(() => undefined);
     };
@@ -184,13 +185,13 @@ export class Residence {
   async #lobby(former: Lobby['former']): Promise<Newcomer> {
     const ports = this.#ports;
     const { discovery, name, findings } = ports;
-    // Before anybody is asked, so that trying again is no second workstation.
+    // Created up front, so that a retry does not create a second member.
     const prospect = await createProspect();
     const seen = () => discovery?.seen() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
     let saved: Belonging | null = null;
-    // Of what was asked for at once the first counts: another would write over the directory of a member.
+    // Only the first of concurrent requests wins; a later one would overwrite a member's directory.
     const isOver = () => saved !== null || this.#current.workstation !== workstation;
     const workstation: LobbyWorkstation = createLobby({
       name,
@@ -244,7 +245,7 @@ const formerOf = ({ founding }: Belonging, why: Ended): Lobby['former'] => ({
   ...memberSaid('ended', { why }),
 });
 
-/** Says as well what the attempt waits for or failed for, each sentence once. */
+/** Also logs the attempt's status messages, skipping consecutive duplicates. */
 function aloud({ joining }: AttemptEvents, log: Logger): AttemptEvents {
   let last = '';
   return {
@@ -257,7 +258,7 @@ function aloud({ joining }: AttemptEvents, log: Logger): AttemptEvents {
   };
 }
 
-/** What stands there until it is known who this workstation is. */
+/** Inert ports for use until startup has finished. */
 function nobody({ findings }: ResidencePorts): Parameters<typeof createLobby>[0] {
   const never = () => Promise.reject(new BelongingError(trouble('starting')));
   return {
@@ -272,7 +273,7 @@ function nobody({ findings }: ResidencePorts): Parameters<typeof createLobby>[0]
   };
 }
 
-/** Each shop once, with all who say that they are of it; whoever has none is not shown. Pure. */
+/** Groups discovered peers by shop, omitting unjoined ones. Pure. */
 export function shopsOf(seen: readonly Sighting[]): readonly SeenShop[] {
   const shops = new Map<string, SeenShop>();
   for (const { clusterId, shop, name, hosts, port } of seen) {

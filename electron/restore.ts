@@ -1,11 +1,11 @@
-/** What a member's log begins with. */
+/** Restores or bootstraps a member's Raft log. */
 import type { Configuration, Restored } from './raft/types.ts';
 import type { Founding } from './replica/envelope.ts';
 import type { Storage } from './storage/types.ts';
 
 /**
- * What storage holds, or, on an empty one, the shop's first log entry, written now and the same on every founding
- * member. Whoever joined later begins with nothing, and is given all of it by the leader.
+ * Returns the stored state. If storage is empty, an initial member writes the bootstrap entry, which is
+ * identical on all of them; a joiner starts empty and receives the log from the leader.
  */
 export async function restoreOrFound(
   storage: Storage,
@@ -31,7 +31,7 @@ export async function restoreOrFound(
   return { hardState: first.hardState, snapshot: null, entries: first.entries, damaged: false };
 }
 
-/** Of the founding members; whoever joined later knows nobody who votes until the log says. */
+/** The initial members as voters. A joiner learns the current voters from the log. */
 export function configurationOf(founding: Founding): Configuration {
   return { voters: founding.members.map(({ id }) => id), outgoing: [], learners: [] };
 }

@@ -1,6 +1,6 @@
 /**
- * Runs one workstation in this process, with or without a window: takes its directory, opens its
- * records, starts the node and HTTP, and ends all of it in the reverse order.
+ * Runs one workstation in this process: locks its directory, opens storage, and starts the node and HTTP.
+ * Stops them in reverse order.
  */
 import { trouble } from '../shared/contract/troubles.ts';
 import { access, rm, writeFile } from 'node:fs/promises';
@@ -53,40 +53,39 @@ export type NodeOptions = Asked &
   Readonly<{
     directory: string;
     intent: Intent;
-    /** What makes the directory a member is put aside first (`put-aside.ts`). */
+    /** Archive the directory's existing member data first. */
     startsOver?: boolean;
-    /** HTTPS for devices on the LAN; null or undefined: off. */
+    /** LAN HTTPS address. Off if null or undefined. */
     lanHttp?: LanAddress | null;
-    /** Where the console's port is taken, or HTTPS cannot be, go on without: there is a window. */
+    /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
     httpMayBeOff?: boolean;
-    /** The built console, or null to serve REST only. */
+    /** Directory of the built web UI, or null to serve REST only. */
     console: string | null;
     build: string;
     log: Logger;
-    /** The workstation cannot go on and has stopped taking part; the process should end. */
+    /** Called after an unrecoverable error has stopped the node. The process should exit. */
     fatal: (cause: unknown) => void;
   }>;
 
 export type RunningNode = Readonly<{
   workstation: Workstation;
-  /** Null: its port was taken, as `httpMayBeOff` allows. */
+  /** Null if the port was unavailable and `httpMayBeOff` is set. */
   http: Address | null;
-  /** The shop's name when it started; null: none yet. */
+  /** The shop's name at startup, or null if unjoined. */
   shop: string | null;
-  /** This computer is about to sleep; it is back. */
+  /** Call before the system suspends, and `wake` after it resumes. */
   sleep: () => void;
   wake: () => void;
   stop(): Promise<void>;
 }>;
 
-/** Where a directory's process writes its id while it runs. */
 export const pidFileOf = (directory: string): string => join(directory, 'printraft.pid');
 
 type Undo = (() => Promise<unknown>)[];
 
 /**
- * Starts it; resolves when HTTP answers. Rejects with the typed error of what was in the way, with
- * everything undone; a shop is founded only once nothing else can be in the way.
+ * Resolves once HTTP is listening. On failure, releases everything and rejects with a typed error. A shop is
+ * created only after all other checks have passed.
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, log } = options;
@@ -154,13 +153,13 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     undo.push(() => server.close());
     return { ...running, http: server.address };
   } catch (cause) {
-    // What was in the way first is what the user has to hear of.
+    // Report the original error, not a cleanup failure.
     await undoAll(undo).catch(() => undefined);
     throw cause;
   }
 }
 
-/** Where HTTP will be; or nowhere, with a sentence about that. */
+/** Returns the HTTP address, or null with a health warning if it is optional and unavailable. */
 async function httpOrNone(
   wanted: Address,
   mayBeOff: boolean,
@@ -173,7 +172,7 @@ async function httpOrNone(
   }
 }
 
-/** Every step, however the others fare; then rejects with the first failure. */
+/** Runs every cleanup in reverse order, then rejects with the first failure. */
 async function undoAll(undo: Undo): Promise<void> {
   const failures: unknown[] = [];
   for (let step = undo.pop(); step !== undefined; step = undo.pop()) {
@@ -192,7 +191,7 @@ async function takeDirectory(directory: string, undo: Undo): Promise<void> {
   await withRoom(directory, () => inDirectory(directory, () => writeFile(pidFile, `${process.pid}\n`)));
 }
 
-/** Records without `shop.json` are somebody's all the same; a shop founded over them would serve them as its own. */
+/** A new shop must not adopt records whose `shop.json` is missing. */
 async function assertNobodysRecords(directory: string): Promise<void> {
   const { log, snapshots } = layout(recordsOf(directory));
   const files = [...(await listDirectory(log)), ...(await listDirectory(snapshots))];
@@ -200,7 +199,7 @@ async function assertNobodysRecords(directory: string): Promise<void> {
   throw new BelongingError(trouble('recordsWithoutShop', { directory }));
 }
 
-/** Makes the shop and keeps this node's secrets; it exists once its belonging is written. */
+/** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
 async function foundNow(
   directory: string,
   intent: Intent,
@@ -215,7 +214,7 @@ async function foundNow(
   return belonging;
 }
 
-/** Whoever has no key, or another's, must not speak as this node. */
+/** The node must not start with a missing or foreign key. */
 async function assertIdentity(directory: string, { node }: Belonging): Promise<void> {
   const identity = await createKeyStore(directory).readNode();
   if (identity?.node === node) return;
@@ -233,7 +232,7 @@ type ForMember = Omit<NodeOptions, keyof Asked> & {
   meters: Meters;
 };
 
-/** @param places where links would be, which says whether others may be looked for */
+/** @param addresses discovery is disabled if the peer address is loopback */
 function residencePorts(options: ForMember, places: Places, link: () => Promise<Address>): ResidencePorts {
   const { directory, intent, findings, log, fatal } = options;
   const discovery = isLoopback(places.link.host) ? null : createDiscovery();
@@ -271,7 +270,7 @@ function residencePorts(options: ForMember, places: Places, link: () => Promise<
   };
 }
 
-/** Gets in with what an installer or a command line has left, if anything. */
+/** Joins with an invitation or key file from the command line or an installer, if there is one. */
 async function joinUnattended(residence: Residence, directory: string, intent: Intent): Promise<void> {
   const left = join(directory, 'shop.key');
   if (intent.kind === 'join') residence.joinBy({ kind: 'invitation', text: intent.invitation });

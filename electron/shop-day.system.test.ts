@@ -1,7 +1,7 @@
 /**
- * A day of a shop, played through against real workstations: two operators, eight printers, forty jobs, three spools
- * changed in the middle of a print, one print that fails, one workstation that dies. Beside the records there is what
- * really happens to the filament; in the evening every spool is put on the scale.
+ * Simulates a day against real workstations: two operators, eight printers, forty jobs, three mid-print spool
+ * changes, one failed print and one crashed workstation. Tracks actual filament use separately and weighs
+ * every spool at the end.
  */
 import { expect, it, onTestFinished } from 'vitest';
 import type { SingleInput } from '../shared/domain/commands.ts';
@@ -16,7 +16,7 @@ const SPOOLS = 12;
 const JOBS = 40;
 const OPERATORS = ['Ada', 'Ben'] as const;
 
-/** One of the two: does one thing after the other, and when a workstation does not answer, goes to another. */
+/** Sends commands sequentially and fails over to the next workstation. */
 class Operator {
   readonly name: string;
   readonly #shop: ShopProcesses;
@@ -29,7 +29,7 @@ class Operator {
     this.#at = at;
   }
 
-  /** With one key until there is an answer: it is done once, wherever it was asked. */
+  /** Retries with the same idempotency key until a workstation responds. */
   async does(command: SingleInput): Promise<{ status: number; body: Record<string, unknown> }> {
     const key = `${this.name}-${++this.#said}-of-the-day`;
     for (let tries = 0; tries < 200; tries++) {
@@ -43,11 +43,11 @@ class Operator {
         if (response.status < 500)
           return { status: response.status, body: (await response.json()) as Record<string, unknown> };
       } catch {
-        // Nobody answers there: the next workstation.
+        // Try the next workstation.
       }
       this.#at = (this.#at % 3) + 1;
     }
-    throw new Error(`${this.name} found nobody who answers`);
+    throw new Error(`${this.name} could not reach any workstation`);
   }
 
   async mustDo(command: SingleInput): Promise<string> {
@@ -79,20 +79,20 @@ class Operator {
         });
         if (response.ok) return (await response.json()) as T;
       } catch {
-        // As above.
+        // Try the next workstation.
       }
       this.#at = (this.#at % 3) + 1;
     }
-    throw new Error(`${this.name} found nobody who answers`);
+    throw new Error(`${this.name} could not reach any workstation`);
   }
 }
 
-it('in the evening the records have the grams that the scale has', async () => {
+it("recorded spool weights match the scale after a full day", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
   const random = new Random(7);
   const [ada, ben] = OPERATORS.map((name, n) => new Operator(name, shop, n + 1)) as [Operator, Operator];
-  /** What is really on each reel, whatever anybody wrote down. */
+  /** Actual filament on each spool, independent of the records. */
   const real = new Map<string, number>();
   const colours = ['Black', 'White', 'Orange'];
 
@@ -114,7 +114,7 @@ it('in the evening the records have the grams that the scale has', async () => {
       totalMg,
       remainingMg: totalMg,
     });
-    // What the maker sold as a kilogram is one, more or less.
+    // Real spools vary around their nominal weight.
     real.set(`S${n}`, totalMg + random.between(-15, 15) * G);
   }
   const orders = Array.from({ length: JOBS }, (_, n): SingleInput => ({
@@ -136,7 +136,7 @@ it('in the evening the records have the grams that the scale has', async () => {
   let failures = 0;
   let started = 0;
   let refused = 0;
-  /** One operator's round: takes what is finished off the plates, and starts what waits. */
+  /** One operator's round: ends running prints and starts queued jobs. */
   const round = async (me: Operator, mine: (printer: Printer) => boolean): Promise<boolean> => {
     const jobs = new Map((await me.lists<Job>('jobs')).map((job) => [job.id, job]));
     const spools = await me.lists<Spool>('spools');
@@ -174,11 +174,11 @@ it('in the evening the records have the grams that the scale has', async () => {
     spools: readonly Spool[],
   ): Promise<void> => {
     if (job === undefined) throw new Error('a print without its job');
-    // A print takes what its slicer said, more or less.
+    // Actual use varies around the slicer's estimate.
     const takes = Math.round(job.weightMg * (0.95 + random.between(0, 100) / 1_000));
     const take = (spool: string, mg: number) => real.set(spool, (real.get(spool) ?? 0) - mg);
     if (changes < 3 && started > 6 + changes * 8) {
-      // Counted before anything is waited for: the other operator may come to the same point meanwhile.
+      // Increment before awaiting, since the other operator runs concurrently.
       changes += 1;
       const others = spools.filter(
         ({ id, printer }) =>
@@ -194,7 +194,7 @@ it('in the evening the records have the grams that the scale has', async () => {
           spool: other.id,
           usedMg: Math.round(job.weightMg / 3),
         });
-        // The other operator prints from it since: the next one will do.
+        // The other operator has taken this spool.
         if (status >= 300) continue;
         take(print.spool, Math.round(takes / 3));
         take(other.id, takes - Math.round(takes / 3));
@@ -220,7 +220,7 @@ it('in the evening the records have the grams that the scale has', async () => {
 
   let rounds = 0;
   for (let open = true; open && rounds < 60; rounds++) {
-    // In the middle of the day one of the three goes off, and does not come back.
+    // Kill the leader for the rest of the day.
     if (rounds === 4) await shop.kill((await shop.leader()) ?? 1);
     const half = (n: number) => (printer: Printer) => Number(printer.id.slice(1)) % 2 === n;
     const both = await Promise.all([round(ada, half(0)), round(ben, half(1))]);

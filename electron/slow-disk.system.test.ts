@@ -1,4 +1,4 @@
-/** A disk that does all that it is asked to, in longer than an election lasts, and too soon to be told as hanging. */
+/** A disk whose syncs outlast an election but are too short to count as hanging. */
 import { expect, it, onTestFinished } from 'vitest';
 import { untilAdded } from './testing/add-printer.ts';
 import { startShop } from './testing/shop-processes.ts';
@@ -8,7 +8,7 @@ const SLOW = {
   PRINTRAFT_SYNC_MS: '1500',
 };
 
-it('a shop of three that loses its leader goes on, though one of the others has a very slow disk', async () => {
+it("a three-node shop survives losing its leader while one follower has a very slow disk", async () => {
   const slow = new Set<number>();
   const shop = await startShop({ env: (number) => (slow.has(number) ? SLOW : {}) });
   onTestFinished(() => shop.stopAll());

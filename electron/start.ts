@@ -1,7 +1,6 @@
 /**
- * `npm start`: opens the app on this computer's workstation; the first time that belongs to no shop, and
- * its window shows how to get into one. Where there can be no window, the same workstation runs in this process, with
- * its console in a browser.
+ * `npm start`: opens the desktop app. If no window can be opened, runs the same workstation in this process
+ * and serves the web UI.
  */
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
@@ -20,9 +19,9 @@ const print = (line: string) => process.stdout.write(`${line}\n`);
 async function main(): Promise<void> {
   const own = process.argv.slice(2);
   const options = parseStartOptions(own);
-  // Whoever listened may be gone (a closed terminal): no reason to leave the app alone.
+  // A closed terminal must not stop the launcher.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  // Whoever started this with a channel (npm run dev) is not outlived.
+  // Exit with the parent if it has an IPC channel (npm run dev).
   process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
 
   const signals = catchStopSignals();
@@ -45,7 +44,7 @@ async function main(): Promise<void> {
   await runWithoutWindow(options);
 }
 
-/** What a starter with a channel asks of the app. */
+/** Forwards the parent's IPC commands to the app. */
 function passOn(app: AppProcess): void {
   process.on('message', (message) => {
     const { data } = ToApp.safeParse(message);

@@ -1,6 +1,6 @@
 /**
- * All of membership that runs beside a member's replica: says where this workstation is, lets others in, keeps the
- * authority, decides who votes while it leads, and leaves in good order. Here the parts of `membership/` meet.
+ * Wires up the membership tasks that run next to a replica: announcing addresses, admitting joiners, rotating
+ * the CA, managing voters and shutting down gracefully.
  */
 import type { Finding } from '../shared/contract/health.ts';
 import { type Action, type Managed, type Membership } from '../shared/contract/membership.ts';
@@ -31,7 +31,10 @@ export type StewardshipOptions = WhereaboutsOptions &
   Readonly<{
     authorities: readonly AuthorityKey[];
     store: KeyStore;
-    /** What links are judged by: the roster, or more where the log is behind what this node knew. */
+    /**
+     * The trust state for verifying peers: the roster, plus anything this node knew that the log has not
+     * replayed yet.
+     */
     believed: () => Believed;
     replica: Pick<
       Replica,
@@ -51,7 +54,7 @@ export type StewardshipOptions = WhereaboutsOptions &
       | 'age'
     >;
     links: Pick<Links<WireMessage>, 'disconnect'>;
-    /** Health changed. */
+    /** Called when health changes. */
     changed: () => void;
     log: Logger;
   }>;
@@ -64,9 +67,9 @@ export class Stewardship {
   readonly #steward: Steward;
   readonly #succession: Succession;
   readonly #keys = new Map<number, string>();
-  /** With which each peer's link was opened last. */
+  /** The boot from each peer's latest handshake. */
   readonly #boots = new Map<string, Hello['boot']>();
-  /** The certificate of the newest authority that links were judged by. */
+  /** The latest CA certificate that open connections were checked against. */
   #authority: string | undefined;
   #quitting = false;
 
@@ -88,7 +91,7 @@ export class Stewardship {
       handOver: (to) => replica.handOver(to),
       versions: () => ({ inForce: replica.rules, known: replica.knownRules, age: replica.age }),
       raise: (to) => replica.raise(to),
-      // Whoever leads in an hour samples again; of an hour without a majority nothing is remembered.
+      // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
       sample: (online) => void options.submit({ type: 'roster.sample', online }).catch(() => undefined),
       now: () => performance.now(),
     });
@@ -97,7 +100,7 @@ export class Stewardship {
     this.rosterChanged();
   }
 
-  /** Whether this workstation is about to go: told with each hello. */
+  /** Whether this workstation is about to stop or sleep. Sent in every hello. */
   get quitting(): boolean {
     return this.#quitting;
   }
@@ -111,22 +114,22 @@ export class Stewardship {
     return this.#whereabouts.isMembersHost(host);
   }
 
-  /** Where this workstation listens, likeliest first; the log may not know yet. */
+  /** This workstation's addresses, best first. May be newer than the log. */
   get addresses(): readonly Address[] {
     return this.#whereabouts.lately;
   }
 
-  /** Links listen there. */
+  /** @param bound the transport's listen address */
   start(bound: Address): void {
     this.#whereabouts.start(bound);
   }
 
-  /** To be called about twice a second. */
+  /** Call about twice a second. */
   tick(): void {
     if (this.#whereabouts.isStarted) this.#tick();
   }
 
-  /** The roster changed: who was removed is cut off at once, open sockets included. */
+  /** Disconnects removed members immediately and updates peer addresses. */
   rosterChanged(): void {
     const { roster, ended } = this.#options;
     if (isBuried(roster(), this.#node)) return ended('removed');
@@ -157,13 +160,13 @@ export class Stewardship {
     }
   }
 
-  /** Somebody of the shop refused this node. */
+  /** Handles a peer's refusal of this node. */
   refused(peer: string | null, code: RefusalCode): void {
-    // Who proves nothing has no say.
+    // Ignore unauthenticated peers.
     if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.ended(code);
   }
 
-  /** @param operator the name of whoever asks, where one was picked */
+  /** @param operator the selected operator's name, if any */
   manage(action: Action, operator?: string): Promise<Managed> {
     const { roster, replica, submit, founding } = this.#options;
     const { requests } = this.desk;
@@ -201,25 +204,28 @@ export class Stewardship {
     };
   }
 
-  /** What somebody should read about this workstation's place on the LAN. */
+  /** Health warnings about this workstation's reachability. */
   findings(): readonly Finding[] {
     return this.#whereabouts.findings();
   }
 
-  /** This computer is about to sleep. */
+  /** Call before the system suspends. */
   sleep(): void {
     this.#sayQuitting(true);
     this.#options.replica.stepDown();
   }
 
-  /** It is back. */
+  /** Call after the system resumes. */
   wake(): void {
     this.#options.replica.listen();
     this.#options.discovery?.refresh();
     this.#sayQuitting(false);
   }
 
-  /** Gives seat and lead to whoever stays; resolves when nobody more can take them, or after that many ms. */
+  /**
+   * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
+   * `withinMs`.
+   */
   async retire(withinMs: number): Promise<void> {
     const until = performance.now() + withinMs;
     this.desk.stop();
@@ -230,7 +236,7 @@ export class Stewardship {
     }
   }
 
-  /** Resolves when it writes nothing any more. */
+  /** Resolves once pending writes have finished. */
   stop(): Promise<void> {
     this.desk.stop();
     this.#whereabouts.stop();
@@ -238,9 +244,9 @@ export class Stewardship {
   }
 
   /**
-   * Links are judged when they open. Who holds an authority's key can open one under any id, so with another authority those of
-   * unknown ids are closed, too: a member that this node has yet to hear of dials again, and is judged anew. So is the link of a boot that
-   * another one of the same disk has overtaken.
+   * Rechecks open connections, which are otherwise verified only at the handshake. A CA key can sign any ID,
+   * so a CA rotation also closes connections from unknown IDs; a legitimate new member redials and is
+   * verified again. Connections from a superseded boot of a cloned disk are closed too.
    */
   #cutOff(): void {
     const { links } = this.#options;
@@ -299,7 +305,7 @@ export class Stewardship {
     const { founding, roster, submit, changed, log } = this.#options;
     const { clusterId, shop } = founding;
     const authority = () => this.#succession.signer();
-    // Anybody can knock, without end.
+    // Rate-limit the log, since anyone can send join requests.
     const told = new TokenBuckets({ burst: 20, perSecond: 1 / 60 });
     return new Desk({
       shop: () => {

@@ -1,4 +1,4 @@
-/** A shop with strangers on its LAN, and with members that are none any more: real machines, real sockets. */
+/** Tests a shop against attackers and former members, using virtual hosts and real sockets. */
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
@@ -20,15 +20,15 @@ const shows = async (workstation: LanWorkstation, id: string) =>
 const isToldOfCopy = async (workstation: LanWorkstation) =>
   /copy/.test((await workstation.membership())?.lobby?.former?.sentence ?? '');
 
-/** A second workstation of the shop, by invitation. */
+/** Adds a workstation to the shop by invitation. */
 async function joined(lan: Switch, number: number, first: LanWorkstation, members: number) {
   const fresh = await computer(lan, number);
   fresh.start('--join', await invitation(first, 'invitation', 1), '--name', `PC-${number}`);
-  await until('both are one shop', async () => (await belongs(first, members)) && belongs(fresh, members));
+  await until('the join to complete', async () => (await belongs(first, members)) && belongs(fresh, members));
   return fresh;
 }
 
-/** A computer that runs what its owner likes. */
+/** A bare host on the LAN. */
 function stranger(lan: Switch, number: number): Host {
   const host = new Host();
   onTestFinished(() => host.remove());
@@ -42,18 +42,18 @@ async function textIn(directory: string): Promise<string> {
   return (await Promise.all(files.map((file) => readFile(file, 'latin1')))).join('\n');
 }
 
-describe.runIf(mayMakeNetworks)('somebody on the LAN', () => {
-  it.runIf(maySniff)('who takes down every packet reads no record, no invitation and no key', async () => {
+describe.runIf(mayMakeNetworks)("an attacker on the LAN", () => {
+  it.runIf(maySniff)("cannot read records, invitations or keys from captured packets", async () => {
     const lan = network();
     const tap = await sniff(lan, join(await emptyPlace(), 'packets'));
     const first = await founded(lan);
     const text = await invitation(first, 'invitation', 1);
     const second = await computer(lan, 2);
     second.start('--join', text, '--name', 'CNC-PC');
-    await until('both are one shop', async () => (await belongs(first, 2)) && belongs(second, 2));
+    await until('the join to complete', async () => (await belongs(first, 2)) && belongs(second, 2));
     expect(await add(first, 'Zeppelin-9000')).toBe(true);
     await until('it is there', () => shows(second, 'Zeppelin-9000'));
-    // What is sent in the clear is taken down, or this test would prove nothing.
+    // Control: check that the capture does see plaintext.
     const plain = `const s = require('dgram').createSocket('udp4'); s.send('in plain sight', 9, '10.77.0.1', () => s.close())`;
     await stranger(lan, 9).run(process.execPath, ['-e', plain]).ended;
     const heard = (await tap.upTo('in plain sight')).toString('latin1');
@@ -62,7 +62,7 @@ describe.runIf(mayMakeNetworks)('somebody on the LAN', () => {
       expect(heard).not.toContain(secret);
   });
 
-  it('who floods every port with garbage keeps nobody from working', async () => {
+  it("cannot block writes by flooding the ports with garbage", async () => {
     const lan = network();
     const first = await founded(lan);
     const second = await joined(lan, 2, first, 2);
@@ -89,11 +89,11 @@ describe.runIf(mayMakeNetworks)('somebody on the LAN', () => {
     console.info(
       `under the flood the slowest of 20 writes took ${Math.round(slowest)} ms, a process's start included`,
     );
-    // Far above what it takes: other programs on the machine share the blame.
+    // Far above the typical time, to allow for a busy machine.
     expect(slowest).toBeLessThan(15_000);
   });
 
-  it('who founds a shop with a strange name, or none, is told so, and shown as what it is: text', async () => {
+  it("cannot abuse shop names: invalid ones are refused and markup stays text", async () => {
     const lan = network();
     const fresh = await computer(lan, 1);
     await fresh.start('--name', 'Office').said(/no shop yet/);
@@ -106,17 +106,17 @@ describe.runIf(mayMakeNetworks)('somebody on the LAN', () => {
     expect(await fresh.manage({ action: 'found', shop, name: 'Office' })).toMatchObject({ ok: true });
     const other = await computer(lan, 2);
     await other.start('--name', 'office').said(/no shop yet/);
-    await until('the shop in sight', async () => (await other.membership())?.lobby?.shops[0]?.shop === shop);
+    await until('the shop to be discovered', async () => (await other.membership())?.lobby?.shops[0]?.shop === shop);
     const text = await invitation(fresh, 'invitation', 1);
     await other.manage({ action: 'joinWith', name: 'office', invitation: text });
-    await until('both are one shop', async () => (await belongs(fresh, 2)) && belongs(other, 2));
-    // Two with one name would be one to their users.
+    await until('the join to complete', async () => (await belongs(fresh, 2)) && belongs(other, 2));
+    // Duplicate names get a suffix so that users can tell them apart.
     expect((await fresh.membership())?.members.map(({ name }) => name)).toEqual(['Office', 'office 2']);
   });
 });
 
 describe.runIf(mayMakeNetworks)('a member', () => {
-  it('that is removed while it hangs, with its connections open, gets nothing more (edge case 20)', async () => {
+  it("receives nothing more if removed while frozen with open connections", async () => {
     const lan = network();
     const first = await founded(lan);
     const second = await joined(lan, 2, first, 2);
@@ -134,7 +134,7 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     expect(kept).not.toContain('behind-its-back');
   });
 
-  it('whose disk was copied is one member still: the copy is refused, and told what to do (edge case 21)', async () => {
+  it("keeps working while a clone of its disk is refused with advice", async () => {
     const lan = network();
     const first = await founded(lan);
     const second = await joined(lan, 2, first, 2);
@@ -144,33 +144,33 @@ describe.runIf(mayMakeNetworks)('a member', () => {
     second.start();
     await until('it is back', async () => (await belongs(second, 2)) && add(second, 'by the first'));
     copy.start();
-    await until('the copy is told', () => isToldOfCopy(copy));
+    await until('the clone to be refused', () => isToldOfCopy(copy));
     expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/Start over and rejoin the shop/);
-    // Each start counts up: the copy would come to be ahead of the original.
+    // Restarts increment the boot counter, which must not let the clone overtake the original.
     await copy.stop();
     copy.start();
-    await until('the copy is one still', () => isToldOfCopy(copy));
+    await until('the clone to stay refused', () => isToldOfCopy(copy));
     expect(await add(second, 'and it goes on')).toBe(true);
     expect(await belongs(first, 2)).toBe(true);
   });
 
-  it('whose disk was copied while it ran is one member still: whichever was started last goes on', async () => {
+  it("yields to the most recent boot if its disk was cloned while running", async () => {
     const lan = network();
     const first = await founded(lan);
     const second = await joined(lan, 2, first, 2);
     expect(await add(second, 'before')).toBe(true);
     const copy = await computer(lan, 3);
-    // Not its lock: these computers see each other's processes.
+    // Skip the lock, because these hosts share a PID namespace.
     for (const part of ['identity', 'records', 'shop.json'])
       await cp(join(second.data, part), join(copy.data, part), { recursive: true });
     copy.start();
-    await until('the other is told', () => isToldOfCopy(second));
+    await until('the original to be refused', () => isToldOfCopy(second));
     await until('the shop goes on', () => add(copy, 'after'));
     expect(await shows(first, 'after')).toBe(true);
   });
 
   it.each([-YEAR_MS, YEAR_MS])(
-    'whose clock is off by %d ms joins, works and comes back like any other',
+    "joins, works and restarts with its clock off by %d ms",
     async (ms) => {
       const lan = network();
       const first = await founded(lan);
@@ -181,7 +181,7 @@ describe.runIf(mayMakeNetworks)('a member', () => {
       const setting = { node: ['--require', CLOCK_OFF], env: { PRINTRAFT_CLOCK_FILE: clock } };
       const second = new LanWorkstation(host, join(place, 'data'), setting);
       second.start('--join', await invitation(first, 'invitation', 1), '--name', 'CNC-PC');
-      await until('both are one shop', async () => (await belongs(first, 2)) && belongs(second, 2));
+      await until('the join to complete', async () => (await belongs(first, 2)) && belongs(second, 2));
       expect(await add(second, 'off')).toBe(true);
       await second.stop();
       second.start();

@@ -1,11 +1,11 @@
-/** Records that were put into another workstation's directory, as a restored backup may be. */
+/** Records placed in another workstation's directory, for example by a wrong restore. */
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { recordsOf } from './in-directory.ts';
 import { startShop } from './testing/shop-processes.ts';
 
-it('of the same shop are refused in a sentence, the others go on, and put back they are taken again', async () => {
+it("refuses records swapped between members and accepts them once swapped back", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
   await shop.kill(1, 'SIGTERM');

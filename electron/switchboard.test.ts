@@ -6,8 +6,8 @@ import type { ChangeBatch } from './workstation-interface.ts';
 
 const PRINTER = { type: 'printer.create', id: 'MK4', maker: 'Prusa', model: 'MK4', note: '' } as const;
 
-describe('a workstation that gets into a shop', () => {
-  it('is the same to those who look at it: told to read anew, then of every change', async () => {
+describe("createWorkstationProxy", () => {
+  it("resets watchers when the target changes, then forwards its changes", async () => {
     const board = createSwitchboard(createEmptyLobby());
     const told: string[] = [];
     board.watch({
@@ -25,7 +25,7 @@ describe('a workstation that gets into a shop', () => {
     expect([board.shop.printers.size, board.appliedIndex]).toEqual([1, solo.appliedIndex]);
   });
 
-  it('hears no more of what was behind it before', async () => {
+  it("unsubscribes from the previous target", async () => {
     const before = createSolo();
     const board = createSwitchboard(before);
     board.connect(createSolo());
@@ -37,7 +37,7 @@ describe('a workstation that gets into a shop', () => {
     expect(before.watchers).toBe(0);
   });
 
-  it('lets those go who look no more', () => {
+  it("does not notify unsubscribed watchers", () => {
     const solo = createSolo();
     const board = createSwitchboard(createEmptyLobby());
     let told = 0;
@@ -47,7 +47,7 @@ describe('a workstation that gets into a shop', () => {
     expect(told).toBe(0);
   });
 
-  it('is asked how it is only while somebody wants to know', () => {
+  it("subscribes to health only while it has listeners", () => {
     const [first, second] = [createSolo(), createSolo()];
     const [board, asked] = [createSwitchboard(first), () => [first, second].map((one) => one.healthWatchers)];
     expect(asked()).toEqual([0, 0]);

@@ -1,13 +1,13 @@
 /**
- * The workstation as screens and REST see it for as long as the program runs, whatever is behind it: nobody's
- * yet, a member of a shop, a former member. They keep their connection while it changes.
+ * A stable Workstation for clients. The target behind it can change between unjoined, member and former
+ * member without dropping connections.
  */
 import { type Watcher, type Workstation } from './workstation-interface.ts';
 import type { Health } from '../shared/contract/health.ts';
 
 export type Switchboard = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
 
-/** Begins with `first`; `connect` puts another in its place, and everybody reads the records anew. */
+/** Delegates to `first` until `connect` replaces the target and resets all watchers. */
 export function createSwitchboard(first: Workstation): Switchboard {
   let inner = first;
   const watchers = new Set<Watcher>();
@@ -25,7 +25,7 @@ export function createSwitchboard(first: Workstation): Switchboard {
   const tellHealth = (health: Health) => {
     for (const listener of [...listeners]) listener(health);
   };
-  // To say how it is costs a workstation something several times a second: only for somebody who wants to know.
+  // Health is recomputed several times a second, so subscribe only while there are listeners.
   let leaveHealth: (() => void) | null = null;
   const followHealth = () => {
     leaveHealth?.();

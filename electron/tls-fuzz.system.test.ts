@@ -1,6 +1,7 @@
 /**
- * Both ports that strangers reach, in a real process: what goes wrong between `RationedStream` and Node's TLS ends a process or
- * keeps a socket, and throws at nobody. `PRINTRAFT_FUZZ_SEED` draws other visits; their keys and timing are never the same.
+ * Fuzzes both LAN-facing ports of a real process, because bugs between the byte-limited stream and Node's TLS
+ * crash the process or leak sockets instead of throwing. `PRINTRAFT_FUZZ_SEED` selects other inputs; keys and
+ * timing always vary.
  */
 import { once } from 'node:events';
 import { readdir, readlink } from 'node:fs/promises';
@@ -26,7 +27,7 @@ import { type ShopProcesses, startShop } from './testing/shop-processes.ts';
 
 const SEED = Number(process.env.PRINTRAFT_FUZZ_SEED ?? 1);
 const AT_ONCE = 8;
-/** None is a member's, and none comes so often that it is turned away before TLS. */
+/** Non-member addresses, spread out to stay below the pre-TLS rate limit. */
 const addressOf = (visit: number) => `127.0.1.${1 + (visit % 200)}`;
 
 async function socketsOf(pid: number): Promise<string[]> {
@@ -41,7 +42,7 @@ async function workstation(...flags: string[]): Promise<ShopProcesses> {
   return shop;
 }
 
-/** Not `addPrinter`, whose connection would stay among the sockets. */
+/** Avoids `addPrinter`, whose keep-alive connection would look like a leak. */
 const write = (shop: ShopProcesses) =>
   fetch(`${shop.url(1)}/api/v1/printers`, {
     method: 'POST',
@@ -71,21 +72,22 @@ async function bears(
     }
   };
   const kept = async () => {
-    // A stream of events may learn only by its next one that nobody reads it.
+    // An event stream may notice a closed client only on its next write.
     await write(shop);
     return (await socketsOf(shop.pid(1))).filter((socket) => !before.includes(socket));
   };
   try {
     await Promise.all(Array.from({ length: AT_ONCE }, visitor));
-    // Who has closed one half and still reads events is served rightly. All others are the workstation's to close.
+    // Half-closed clients that still read events are legitimately served. The workstation must close all
+    // others.
     for (const socket of sockets) socket.once('data', () => socket.destroy());
     await expect.poll(kept).toEqual([]);
     expect((await write(shop)).status).toBe(201);
   } catch (cause) {
-    // What it said last tells more than a connection that was refused.
+    // The process's last output is more useful than a connection error.
     const { code } = await shop.kill(1);
     const fate = code === null ? 'was killed' : `ended with ${code}`;
-    throw new Error(`Seed ${SEED}: it ${fate}, and said: ${shop.stderr(1).slice(-2_000)}`, { cause });
+    throw new Error(`Seed ${SEED}: the process ${fate}; stderr: ${shop.stderr(1).slice(-2_000)}`, { cause });
   }
   const share = (what: Reached) => reached.filter((it) => it.has(what)).length / count;
   expect(share('secured')).toBeGreaterThan(0.5);
@@ -93,8 +95,8 @@ async function bears(
   expect(share('alerted')).toBeGreaterThan(0.02);
 }
 
-describe.runIf(process.platform === 'linux')('a workstation bears spoilt TLS and keeps nothing', () => {
-  it('on the port for links', async () => {
+describe.runIf(process.platform === 'linux')("a workstation survives malformed TLS without leaking sockets", () => {
+  it("on the peer port", async () => {
     const shop = await workstation();
     const [, port = 0] = shop.ports(1);
     const credentials = credentialsOf(await new TestShop().identityOf('a'));
@@ -109,7 +111,7 @@ describe.runIf(process.platform === 'linux')('a workstation bears spoilt TLS and
     await bears(shop, port, dials, words, 300);
   });
 
-  it('on the port for devices, also from who has a token and is sent files and events', async () => {
+  it("on the LAN HTTPS port, including authenticated file and event requests", async () => {
     const [port = 0] = await freePorts(1);
     const shop = await workstation('--lan-http', `127.0.0.1:${port}`);
     await shop.process(1).said(/Devices with a token/);
@@ -122,7 +124,7 @@ describe.runIf(process.platform === 'linux')('a workstation bears spoilt TLS and
       return (socket: Duplex) => connectTls({ socket, secureContext, rejectUnauthorized: false });
     });
     await bears(shop, port, dials, rudeRequests(port, token), 1_000);
-    // A stream of events can outlast its socket, and would keep its place for good.
+    // An event stream that outlived its socket would hold its slot forever.
     const listen = async () => {
       const headers = { authorization: `Bearer ${token}` };
       const asking = get(`https://127.0.0.1:${port}/api/v2/events`, { headers, rejectUnauthorized: false });

@@ -1,4 +1,4 @@
-/** Where the members are on the LAN, and where this one is: told by mDNS, by the log, by people, and by dialling back. */
+/** Tracks the addresses of this node and its peers, using mDNS, the log, user input and dial-back checks. */
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import type { Finding } from '../shared/contract/health.ts';
@@ -15,26 +15,26 @@ import type { Founding } from './replica/envelope.ts';
 import type { Replica } from './replica/replica.ts';
 import type { WireMessage } from './replica/wire.ts';
 
-/** How often a member looks whether the others still know where it is. */
+/** How often to check that the roster has this node's current addresses. */
 const ARRIVE_MS = 2_000;
-/** After so long one that could not be reached is tried again: somebody may have opened its firewall. */
+/** Retry interval for unreachable peers, whose firewall may have been opened. */
 const DIAL_BACK_MS = 10_000;
-/** For an attempt that is under way, the pause after it, and one more (`links/options.ts`). */
+/** Covers one dial in flight, the backoff after it and one more dial. */
 const FIND_MS = 5_000;
 
 export type WhereaboutsOptions = Readonly<{
   founding: Founding;
   identity: NodeIdentity;
-  /** Null: this workstation keeps to its own computer. */
+  /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   http: Address | null;
-  /** The roster in force: the log's, or what this node was told when it joined. */
+  /** The current roster: from the log, or from the join response until then. */
   roster: () => Roster;
   replica: Pick<Replica, 'tell' | 'peers'>;
   links: Pick<TlsLinks<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
-  /** Through the log; rejects with Unavailable or UnknownOutcome. */
+  /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, operator?: string) => Promise<RosterAnswer>;
-  /** This workstation is none of the shop's any more, or must not be; it cannot go on. */
+  /** Called if this node was removed or is a clone. It must stop. */
   ended: (why: 'removed' | 'copy') => void;
 }>;
 
@@ -43,13 +43,13 @@ export class Whereabouts {
   readonly #node: string;
   readonly #book = new PeerBook();
   readonly #losses = new AddressLosses();
-  /** What members said about reaching this one, newest last. */
+  /** Whether each peer could dial this node back. */
   readonly #reached = new Map<string, boolean>();
-  /** When each member was last tried in vain. */
+  /** Time of the last failed dial-back to each peer. */
   readonly #unreached = new Map<string, number>();
-  /** Has an event of a peer's id when a link with it opens. */
+  /** Emits an event named after a peer's ID when it connects. */
   readonly #linked = new EventTarget();
-  /** Somebody had to say where a member is: the others do not find each other either. */
+  /** Set once a user supplies an address, which suggests that peers cannot discover each other either. */
   #introduces = false;
   #bound: Address | null = null;
   #lately: readonly Address[] = [];
@@ -72,22 +72,22 @@ export class Whereabouts {
     return this.#book.peers(members.filter(({ id }) => id !== this.#node).map(({ id }) => id));
   }
 
-  /** As `PeerBook.isMembersHost`. */
+  /** Whether `host` is a known address of a member. */
   isMembersHost(host: string): boolean {
     return this.#book.isMembersHost(host);
   }
 
-  /** Where others can dial this one; none before `start`. */
+  /** Addresses at which peers can dial this node. Empty before `start`. */
   own(): readonly Address[] {
     return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
   }
 
-  /** The same as of a moment ago, without asking the system. */
+  /** The last polled value of `own`. */
   get lately(): readonly Address[] {
     return this.#lately;
   }
 
-  /** Links listen there. */
+  /** @param bound the transport's listen address */
   start(bound: Address): void {
     this.#bound = bound;
     this.#noteOwn();
@@ -104,7 +104,7 @@ export class Whereabouts {
     this.#options.discovery?.announce(null);
   }
 
-  /** Others may have moved, and this one may have another name. */
+  /** Refreshes peer addresses and this node's announced name. */
   rosterChanged(): void {
     this.#book.replace(
       'roster',
@@ -113,7 +113,7 @@ export class Whereabouts {
     if (this.isStarted) this.#announce();
   }
 
-  /** There is a link to that peer, which listens there: it is told whether it can be dialled. */
+  /** Records a connected peer's listen address and reports back whether it can be dialled. */
   connected(peer: string, address: Address): void {
     this.#book.note('connected', peer, address);
     if (this.#introduces) this.#introduce(peer);
@@ -122,41 +122,41 @@ export class Whereabouts {
   }
 
   /**
-   * Looks for a member where somebody says that it is, and goes on trying there, too. Needs no majority: it is how one
-   * comes about again where all have moved and no multicast passes.
-   * @returns whether there is a link with it within a few seconds
+   * Dials a member at a user-supplied address and keeps trying it. Needs no majority, so it can recover a
+   * shop in which every node has moved and multicast is blocked.
+   * @returns whether the peer connected within a few seconds
    */
   async find(peer: string, address: Address): Promise<boolean> {
     const { links } = this.#options;
     this.#introduces = true;
-    // Also where there is a link: one to an address that is no more takes some seconds to be given up.
+    // Even if connected: a connection to a stale address takes seconds to time out.
     this.tryAt(peer, address);
     if (links.connected().has(peer)) return true;
-    // It rejects for nothing but the time being up.
+    // Rejects only on timeout.
     await once(this.#linked, peer, { signal: AbortSignal.timeout(FIND_MS) }).catch(() => undefined);
     return links.connected().has(peer);
   }
 
-  /** That member is said to be there: the next attempt to dial it goes there. */
+  /** Makes `address` the next one dialled for this member. */
   tryAt(peer: string, address: Address): void {
     if (memberOf(this.#options.roster(), peer) === null) return;
     this.#book.note('told', peer, address);
     this.#options.links.prefer(peer, address);
   }
 
-  /** That peer tried to dial this one. */
+  /** Records the result of a peer's dial-back. */
   dialledBack(peer: string, reached: boolean): void {
     this.#reached.set(peer, reached);
   }
 
-  /** What somebody should read about this workstation's place on the LAN. */
+  /** Warns if every dial-back to this node has failed. */
   findings(): readonly Finding[] {
     const said = [...this.#reached.values()];
     if (said.length === 0 || said.includes(true)) return [];
     return [{ code: 'unreachable', port: this.#bound?.port ?? 0 }];
   }
 
-  /** Has the shop know this boot and where it is; again whenever that changed. To be called often; never rejects. */
+  /** Commits this node's boot and addresses to the roster if they have changed. Call often; never rejects. */
   async arrive(): Promise<void> {
     if (performance.now() - this.#lookedAt < ARRIVE_MS) return;
     const { roster, identity, http, submit, ended } = this.#options;
@@ -176,13 +176,16 @@ export class Whereabouts {
       const answer = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
       if (!answer.ok && answer.refusal.code === 'copy') ended('copy');
     } catch {
-      // No majority now: it is said again.
+      // No majority. The next call retries.
     } finally {
       this.#arriving = false;
     }
   }
 
-  /** Tells a peer where the others are. The log cannot: it reaches only those who have a link with a leader. */
+  /**
+   * Sends a peer the addresses of other members. The log cannot, since it reaches only nodes connected to a
+   * leader.
+   */
   #introduce(peer: string): void {
     const { links, replica } = this.#options;
     for (const member of links.connected()) {

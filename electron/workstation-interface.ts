@@ -1,66 +1,66 @@
-/**
- * What a running workstation offers to those who look at it: REST, the console, the app's window,
- * the tray. They know this interface and nothing behind it.
- */
+/** The interface through which REST, the web UI, the desktop window and the tray use a workstation. */
 import type { Answer } from '../shared/domain/answers.ts';
 import type { CommandInput } from '../shared/domain/commands.ts';
 import type { Change, Filing, LiveState } from '../shared/domain/model.ts';
 import type { Health } from '../shared/contract/health.ts';
 import type { Action, Managed } from '../shared/contract/membership.ts';
 
-/** Certainly not applied, or not readable now: no majority, no leader in time, shutting down, too busy. */
+/**
+ * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
+ * shutting down or overloaded.
+ */
 export class Unavailable extends Error {
   override readonly name = 'Unavailable';
 }
 
-/** The write may or may not be applied. The same key again will tell. */
+/** The write may or may not have been applied. Retry with the same key to find out. */
 export class UnknownOutcome extends Error {
   override readonly name = 'UnknownOutcome';
 }
 
-/** The same idempotency key came with a different command. */
+/** An idempotency key was reused for a different command. */
 export class KeyReused extends Error {
   override readonly name = 'KeyReused';
 }
 
-/** Committed and applied here: everything that changed after index `from` up to `to`. */
+/** Changes committed and applied locally in the index range (`from`, `to`]. */
 export type ChangeBatch = Readonly<{
   from: number;
   to: number;
   changes: readonly Change[];
-  /** What went into the archives. */
+  /** Records appended to the archives. */
   filings: readonly Filing[];
 }>;
 
 export type Watcher = Readonly<{
   changes: (batch: ChangeBatch) => void;
-  /** The state was replaced as a whole (a snapshot arrived): read it anew. */
+  /** A snapshot replaced the whole state; read it again. */
   reset: () => void;
 }>;
 
 export interface Workstation {
   /**
-   * Carries out a command and resolves with what `apply` answered, once a majority has it on disk
-   * and it is applied here. With `key`, the same key again within 24 h (and 10,000 keys) gets the
-   * first answer; `operator` is the name of whoever asks. Rejects with Unavailable, UnknownOutcome or KeyReused.
+   * Runs a command and resolves with its result once it is committed and applied locally. Repeating a `key`
+   * within 24 h (and 10,000 keys) returns the first result. `operator` names the user. Rejects with
+   * Unavailable, UnknownOutcome or KeyReused.
    */
   execute(command: CommandInput, options?: { key?: string; operator?: string }): Promise<Answer>;
-  /** What was answered to writes under keys that begin so, as applied here, by the rest of the key. */
+  /** Returns locally applied results whose idempotency key starts with `prefix`, keyed by the remainder. */
   answers(prefix: string): ReadonlyMap<string, Answer>;
   /** Resolves once `shop` holds every write acknowledged before the call (ReadIndex). Rejects with Unavailable after 2 s. */
   barrier(): Promise<void>;
-  /** The local replica: live, to be read synchronously and not kept. */
+  /** The live local state. Read it synchronously and do not retain it. */
   readonly shop: LiveState;
-  /** The index that `shop` is at. */
+  /** The log index that `shop` reflects. */
   readonly appliedIndex: number;
   /**
-   * Changes who belongs to the shop, or gets this workstation into one. Refusals by a rule are answers; rejects
-   * with Unavailable or UnknownOutcome.
+   * Changes the shop's membership, or joins or creates a shop. Refusals resolve normally. Rejects with
+   * Unavailable or UnknownOutcome.
    */
   manage(action: Action, operator?: string): Promise<Managed>;
   health(): Health;
-  /** Called after each applied batch; returns how to stop. */
+  /** Subscribes to applied batches. Returns an unsubscribe function. */
   watch(watcher: Watcher): () => void;
-  /** Called when health may have changed, at most every 100 ms; returns how to stop. */
+  /** Subscribes to possible health changes, at most every 100 ms. Returns an unsubscribe function. */
   watchHealth(listener: (health: Health) => void): () => void;
 }

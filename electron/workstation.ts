@@ -1,6 +1,6 @@
 /**
- * Composition: puts storage, links and replica together as one running workstation, and takes them
- * down again in the reverse order. Knows no window.
+ * Composes storage, transport and replica into a running workstation, and stops them in reverse order.
+ * Independent of Electron.
  */
 import { randomBytes } from 'node:crypto';
 import type { Finding, Health } from '../shared/contract/health.ts';
@@ -35,41 +35,43 @@ import {
 
 export type Ended = 'removed' | 'copy';
 
-/** What becomes of a member that cannot stay the one it was started as. */
+/** Events after which a member cannot keep running. */
 export type MemberEvents = Readonly<{
-  /** It is none of the shop's any more, or must not be one: it is to be stopped. */
+  /** The node was removed or is a clone, and must be stopped. */
   ended: (why: Ended) => void;
-  /** Its records are wrong, the others have the right ones. @param roster who belongs, as far as it knows */
+  /**
+   * The node's state has diverged from its peers'.
+   * @param roster the last known roster
+   */
   diverged: (roster: Roster) => void;
 }>;
 
 export type WorkstationOptions = Readonly<{
   node: string;
   founding: Founding;
-  /** Who belonged when this node joined; null: it is one of the founders. */
+  /** The roster when this node joined, or null for an initial member. */
   joined: Roster | null;
-  /** Who this node is, of this boot. */
+  /** The node's identity, including the current boot. */
   identity: NodeIdentity;
-  /** The keys of the shop's newest authorities, as far as they are here, and where they are kept. */
+  /** The latest CA keys that this node holds. */
   authorities: readonly AuthorityKey[];
   store: KeyStore;
-  /** Those that it knows of, also where its log has yet to tell of them. */
+  /** Known removals, including those that the log has not replayed yet. */
   removals: Removals;
   storage: Storage;
-  /** Resolves when what others write of this member is on the disk: a stop waits for that. */
+  /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   written: () => Promise<void>;
-  /** Null: it keeps to its own computer. */
+  /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
-  /** Where this workstation's own console and REST answer, told to the others. */
+  /** This node's HTTP address, advertised to peers. */
   http: Address | null;
-  /** Where to listen for the other workstations. */
+  /** The peer listen address. */
   link: Address;
-  /** What its screens say about this workstation. */
+  /** Additional health warnings. */
   findings: () => readonly Finding[];
-  /** What it measures of itself. */
   meters: Meters;
   log: Logger;
-  /** The workstation cannot go on and has stopped; the process should end. */
+  /** Called after an unrecoverable error has stopped the node. The process should exit. */
   fatal: (cause: unknown) => void;
 }> &
   MemberEvents;
@@ -77,22 +79,22 @@ export type WorkstationOptions = Readonly<{
 export type RunningWorkstation = Workstation &
   Readonly<{
     link: Address;
-    /** This computer is about to sleep; it is back. */
+    /** Call before the system suspends, and `wake` after it resumes. */
     sleep: () => void;
     wake: () => void;
     stop(): Promise<void>;
   }>;
 
-/** Health is told at most this often. */
+/** Minimum interval between health notifications. */
 const HEALTH_MS = 100;
-/** What the records amount to is said anew at most this often: it takes up to 4 ms. */
+/** Minimum interval between state digests, which take up to 4 ms. */
 const DIGEST_MS = 1_000;
-/** How long a stop waits for somebody to take over. */
+/** How long `stop` waits for another node to take over. */
 const RETIRE_MS = 1_500;
 
 /**
- * Starts the node; resolves once it listens for the others and has applied again what it knew to be committed
- * when it stopped, so that what it shows never falls behind that (not once there is a leader).
+ * Starts the node. Resolves once it is listening and has replayed up to its stored commit index, so reads
+ * never go back in time. Does not wait for a leader.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
   const { node, founding, storage, identity, joined, removals } = options;
@@ -100,7 +102,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
   const learned = new Map<string, { http: Address | null }>();
-  // Nothing is applied any more after a failure, so whoever starts it must not wait for that.
+  // A fatal error stops replay, so startup must stop waiting for it.
   let giveUp: () => void = () => undefined;
   const failed = new Promise<void>((resolve) => {
     giveUp = resolve;
@@ -124,7 +126,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   };
 
   const { clusterId, epoch } = founding;
-  // Until the log has said who belongs, its first entry's word counts, or what this node was told when it joined.
+  // Until the log provides a roster, use the one from the join response or the bootstrap entry.
   let roster: Roster = joined ?? rosterOf(founding);
   removals.note(roster);
   const believed = () => removals.believed(roster);
@@ -133,7 +135,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     privateKey: identity.key,
     chain: authorities.map(({ certificate }) => certificate),
   });
-  // Links ask before there is anybody to tell.
+  // The transport calls this before the membership service exists.
   let isQuitting = () => false;
   const links = createTlsLinks({
     self: () => {
@@ -169,7 +171,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       status: healthChanged,
       beat: () => stewardship.tick(),
       roster: (now) => {
-        // The log tells the shop's past first, in which workstations belong that this one knows to be removed.
+        // Skip rosters from before this node joined; they may contain members removed since.
         if (joined !== null && !wasAdmitted(now, node)) return;
         if (now.authorities.length !== roster.authorities.length) links.setIdentity(linkIdentity(now));
         roster = now;
@@ -183,7 +185,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         stewardship.up(peer, hello, remoteAddress);
       },
       refused: (peer, code) => stewardship.refused(peer, code),
-      // Only afterwards: the log may lie on the same disk.
+      // Logged only after the stall, because the log file may be on the same disk.
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
         giveUp();

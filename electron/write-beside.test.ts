@@ -19,8 +19,8 @@ const reasonOf = (act: Promise<unknown>) =>
     (cause: unknown) => fileTrouble(ENGLISH, cause),
   );
 
-describe('a file that is written beside its place', () => {
-  it('replaces what is there once it is kept', async () => {
+describe("openAtomicFile", () => {
+  it("replaces the target only on commit", async () => {
     await writeFile(place, 'of yesterday');
     const file = await openBeside(place);
     await file.write('one, ');
@@ -31,14 +31,14 @@ describe('a file that is written beside its place', () => {
     expect([await readFile(place, 'utf8'), await readdir(folder)]).toEqual(['one, two', ['spools.csv']]);
   });
 
-  it('leaves nothing behind where it is dropped', async () => {
+  it("leaves nothing behind on discard", async () => {
     const file = await openBeside(place);
     await file.write('x');
     await file.drop();
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('takes nothing from a file of the user, nor from another that is written there', async () => {
+  it("does not clash with user files or concurrent writers", async () => {
     await writeFile(`${place}.part`, 'mine');
     const [one, other] = await Promise.all([openBeside(place), openBeside(place)]);
     await Promise.all([one.write('1'.repeat(50)), other.write('2'.repeat(100))]);
@@ -49,7 +49,7 @@ describe('a file that is written beside its place', () => {
     expect(await readdir(folder)).toEqual(['spools.csv', 'spools.csv.part']);
   });
 
-  it('is none in place of a folder, or of what is no file', async () => {
+  it("refuses to replace a directory or a special file", async () => {
     await mkdir(place);
     expect(await reasonOf(openBeside(place))).toBe('it is a folder');
     if (process.platform !== 'win32')
@@ -57,12 +57,12 @@ describe('a file that is written beside its place', () => {
     expect(await readdir(folder)).toEqual(['spools.csv']);
   });
 
-  it('that cannot be made says why', async () => {
+  it("reports why the file cannot be created", async () => {
     expect(await reasonOf(openBeside(join(folder, 'no', 'x.csv')))).toBe('the file or folder does not exist');
   });
 });
 
-it('only what the system says has words', () => {
+it("describeFsError describes only system errors", () => {
   expect(fileTrouble(ENGLISH, new TypeError('x is not a function'))).toBeNull();
   expect(
     fileTrouble(ENGLISH, Object.assign(new TypeError('no'), { code: 'ERR_INVALID_ARG_TYPE' })),

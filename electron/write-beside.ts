@@ -1,38 +1,38 @@
 /**
- * A file that the user gets, written beside its place and put there once it is whole: what was there before is replaced
- * by all of it or not at all. For PrintRaft's own data, which has to outlive a power cut, see `storage/files.ts`.
+ * Writes user files atomically through a temporary file and a rename. PrintRaft's own data must also survive
+ * power loss and uses the storage module instead.
  */
 import { randomBytes } from 'node:crypto';
 import { open, rename, rm, stat } from 'node:fs/promises';
 
-/** A file that is not in its place yet. One of `keep` and `drop` ends it. */
+/** A file being written. Finish it with `commit` or `discard`. */
 export type Beside = Readonly<{
   write: (piece: string | Uint8Array) => Promise<void>;
-  /** Puts it in its place. */
+  /** Renames the file into place. */
   keep: () => Promise<void>;
-  /** Leaves nothing of it behind. Never rejects; does nothing where it was kept. */
+  /** Deletes the temporary file. Never rejects; does nothing after `commit`. */
   drop: () => Promise<void>;
 }>;
 
-/** There is something that must not be replaced by a file. */
+/** The target exists and is not a regular file. */
 class NoFile extends Error {
-  override readonly name = 'NoFile';
+  override readonly name = 'NotAFileError';
   readonly code: string;
 
   constructor(place: string, isFolder: boolean) {
-    super(`${place} is no file`);
+    super(`${place} is not a regular file`);
     this.code = isFolder ? 'EISDIR' : NO_FILE;
   }
 }
 
-/** Not one of the system's: it would take a file's name from a device without a word. */
+/** A custom code, because rename would silently replace a device node. */
 const NO_FILE = 'NOFILE';
 
-/** Rejects with what the system said where a file cannot be made there; so do its methods. */
+/** This function, `write` and `commit` reject with the system error. */
 export async function openBeside(place: string): Promise<Beside> {
   const there = await stat(place).catch(() => null);
   if (there !== null && !there.isFile()) throw new NoFile(place, there.isDirectory());
-  // A name that nobody has: neither the user's own file, nor that of another who writes to the same place.
+  // A random suffix avoids user files and concurrent writers.
   const beside = `${place}.${randomBytes(4).toString('hex')}.part`;
   const handle = await open(beside, 'wx');
   return {
@@ -49,7 +49,7 @@ export async function openBeside(place: string): Promise<Beside> {
   };
 }
 
-/** Puts a small file in its place, whole or not at all. Rejects with what the system said. */
+/** Writes a small file atomically. Rejects with the system error. */
 export async function writeBeside(place: string, text: string): Promise<void> {
   const beside = await openBeside(place);
   try {

@@ -1,9 +1,9 @@
 /**
- * The library that makes certificates. It is loaded with the first one: a workstation needs none to start, and without
- * it takes less memory. Reading and checking them is Node's own.
+ * Loads the certificate generation library lazily to save memory, since startup does not need it. Parsing and
+ * verification use Node's crypto.
  */
 export async function loadX509() {
-  await import('reflect-metadata'); // Before x509, which needs it.
+  await import('reflect-metadata'); // Must load before x509.
   return import('@peculiar/x509');
 }
 

@@ -1,4 +1,4 @@
-/** Entry of the page: joins the stores to its workstation, over the app's bridge or to the one that served it. */
+/** Renderer entry point. Connects the stores to the workstation over the desktop bridge or a WebSocket. */
 import { createRoot } from 'react-dom/client';
 import { bridgeOf, openBridge } from './net/bridge.ts';
 import { createTransport } from './net/connection.ts';
@@ -73,7 +73,7 @@ const deeds = followOwn(reader, () => ({
 const commander = tellingDone(plain, reader, deeds);
 const asking = createManager(transport, () => useOperators.getState().picked);
 const manager = tellingMembers(asking, deeds, useReplica);
-// The app lets none of its pages download anything: it saves files itself.
+// The desktop app blocks downloads and saves files itself.
 const own = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
 const files = createFiles(transport, own);
 

@@ -1,2 +1,2 @@
-/** The build's name, put in by the bundler. */
+/** The build identifier, injected by the bundler. */
 declare const __BUILD__: string;

@@ -1,4 +1,4 @@
-/** Programs of a few lines stand where the built `npm start` does: what counts is who runs when. */
+/** Tiny scripts stand in for `npm start`, since only the order of processes matters. */
 import { appendFileSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { until } from '../../electron/testing/until.ts';
 import { createLauncher } from './launcher.ts';
 
-/** Says what happens to it in a file, one word a line. */
+/** Appends its lifecycle events to a file, one per line. */
 const LIVES = `
   const { appendFileSync } = require('node:fs');
   const say = (word) => appendFileSync(process.argv[2], word + '\\n');
@@ -38,8 +38,8 @@ async function launcherOf(program: string) {
   return { entry, launcher, words, untilWords };
 }
 
-describe.runIf(process.platform !== 'win32')('the app as npm start runs it', () => {
-  it('is started anew only when the last is gone, and told to load the page anew', async () => {
+describe.runIf(process.platform !== 'win32')("createLauncher", () => {
+  it("restarts only after the previous process exits, and forwards reloads", async () => {
     const { launcher, untilWords } = await launcherOf(LIVES);
     await launcher.restart();
     await untilWords('started');
@@ -49,7 +49,7 @@ describe.runIf(process.platform !== 'win32')('the app as npm start runs it', () 
     await untilWords('started', 'stopped', 'started', 'reload');
   });
 
-  it('that ended by itself is told of, and started by whatever comes next', async () => {
+  it("reports an unexpected exit and starts again on the next request", async () => {
     const { entry, launcher, untilWords } = await launcherOf(FAILS);
     await launcher.restart();
     await untilWords('failed', 'ended 3');
@@ -58,7 +58,7 @@ describe.runIf(process.platform !== 'win32')('the app as npm start runs it', () 
     await untilWords('failed', 'ended 3', 'started');
   });
 
-  it('is not started again once it was stopped, even where that had been asked for before', async () => {
+  it("drops a pending restart once stopped", async () => {
     const { launcher, words, untilWords } = await launcherOf(LIVES);
     await launcher.restart();
     await untilWords('started');

@@ -1,27 +1,27 @@
-/** The app as `npm start` runs it, one after the other: a new one is started only when the last is gone. */
+/** Runs the `npm start` entry point, one process at a time. */
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { ToApp } from '../../electron/launch/messages.ts';
 
 export type Launcher = Readonly<{
-  /** Starts it, or stops it cleanly and starts it again. */
+  /** Starts the app, first stopping it cleanly if it is running. */
   restart: () => Promise<void>;
-  /** Lets its window load the page anew; one that is just starting does so once it can, one that is gone starts. */
+  /** Reloads the window as soon as it is ready. Starts the app if it is not running. */
   reload: () => Promise<void>;
-  /** Resolves when it is gone; from then on there is none. */
+  /** Stops the app for good. Resolves once it has exited. */
   stop: () => Promise<void>;
 }>;
 
 export type LauncherOptions = Readonly<{
-  /** The built entry of `npm start`, and the flags for it. */
+  /** The built `npm start` entry point. */
   entry: string;
   args: readonly string[];
-  /** It ended without being told to. */
+  /** Called if the app exits on its own. */
   ended: (code: number | null) => void;
 }>;
 
-/** `npm start` ends a stuck app the hard way after 6 s; this is for a stuck `npm start`. */
+/** `npm start` kills a stuck app after 6 s; this timeout covers a stuck `npm start`. */
 const STOP_MS = 10_000;
 
 export function createLauncher({ entry, args, ended }: LauncherOptions): Launcher {
@@ -32,7 +32,7 @@ export function createLauncher({ entry, args, ended }: LauncherOptions): Launche
 
   const start = () => {
     if (isOver) return;
-    // Its channel is its leash: however this process ends, that one follows.
+    // The child exits when the IPC channel closes, so it cannot outlive this process.
     const child = fork(entry, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'], execArgv: [] });
     running = child;
     child.on('error', () => undefined);
@@ -47,7 +47,7 @@ export function createLauncher({ entry, args, ended }: LauncherOptions): Launche
     running = null;
     if (child === null || child.exitCode !== null || child.signalCode !== null) return;
     const gone = once(child, 'exit');
-    // Windows has no signals: there `kill` would cut the workstation off.
+    // Windows has no signals, so `kill` would skip the clean shutdown.
     if (process.platform === 'win32') tell(child, 'quit');
     else child.kill('SIGTERM');
     const timer = setTimeout(() => child.kill('SIGKILL'), STOP_MS);

@@ -9,8 +9,8 @@ const after = (progress: Progress, ...events: readonly (readonly [Part, BuildEve
 const ALL_BUILT = PARTS.map((part) => [part, 'built'] as const);
 const running = next(after(NOTHING_BUILT, ...ALL_BUILT)).after;
 
-describe('what follows from the builds', () => {
-  it('the app is started once all its parts are there, in whatever order, and not before', () => {
+describe("nextAction", () => {
+  it("starts the app only once all parts are built, in any order", () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...ALL_BUILT], { minLength: PARTS.length }), (events) => {
         const last = events.length - 1;
@@ -22,11 +22,11 @@ describe('what follows from the builds', () => {
     );
   });
 
-  it('nothing new leads to nothing', () => {
+  it("waits if nothing changed", () => {
     expect(next(running)).toEqual({ act: 'wait', after: running });
   });
 
-  it('another page is loaded, anything else restarts the app', () => {
+  it("reloads for the renderer and restarts for any other part", () => {
     for (const part of PARTS) {
       const expected = part === 'renderer' ? 'reload' : 'restart';
       expect(next(after(running, [part, 'begun'], [part, 'built'])).act).toBe(expected);
@@ -34,7 +34,7 @@ describe('what follows from the builds', () => {
     expect(next(after(running, ['renderer', 'built'], ['main', 'built'])).act).toBe('restart');
   });
 
-  it('while a build runs or is in error the app is left alone, and gets what it missed with the next good one', () => {
+  it("defers changes while a build is running or has failed", () => {
     const shared = after(running, ['renderer', 'begun'], ['main', 'begun'], ['main', 'built']);
     expect(next(shared).act).toBe('wait');
     const broken = after(shared, ['renderer', 'failed']);
@@ -42,7 +42,7 @@ describe('what follows from the builds', () => {
     expect(next(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).act).toBe('restart');
   });
 
-  it('no order of events makes the app run parts that do not fit, or miss one that is new', () => {
+  it("never runs inconsistent parts or misses a rebuild, in any event order", () => {
     const event = fc.tuple(
       fc.constantFrom(...PARTS),
       fc.constantFrom<BuildEvent>('begun', 'built', 'failed'),

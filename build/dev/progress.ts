@@ -1,6 +1,6 @@
-/** What follows from how the builds go: start, restart, reload, or nothing yet. Pure. */
+/** Decides from build events whether to start, restart, reload or wait. Pure. */
 
-/** What is built apart, each by its own configuration. */
+/** The bundles, each built with its own configuration. */
 export const PARTS = ['node', 'main', 'preload', 'renderer'] as const;
 export type Part = (typeof PARTS)[number];
 
@@ -8,9 +8,9 @@ export type BuildEvent = 'begun' | 'built' | 'failed';
 
 export type Progress = Readonly<{
   parts: Readonly<Record<Part, BuildEvent>>;
-  /** Built since the app last got what there was. */
+  /** Parts rebuilt since the app last started or reloaded. */
   fresh: ReadonlySet<Part>;
-  /** Whether an app was ever started from it. */
+  /** Whether the app has been started at least once. */
   started: boolean;
 }>;
 
@@ -25,10 +25,10 @@ export function advance(progress: Progress, part: Part, event: BuildEvent): Prog
   return { ...progress, parts: { ...progress.parts, [part]: event }, fresh };
 }
 
-/** `reload`: only what the window's page is made of is new. */
+/** `reload`: only the renderer changed. */
 export type Next = 'wait' | 'start' | 'restart' | 'reload';
 
-/** What to do now, and the progress once it is done. Parts that do not fit together are never run. */
+/** Returns the action to take and the state after it. Waits until every part is built. */
 export function next(progress: Progress): Readonly<{ act: Next; after: Progress }> {
   const isWhole = PARTS.every((part) => progress.parts[part] === 'built');
   if (!isWhole || progress.fresh.size === 0) return { act: 'wait', after: progress };

@@ -1,12 +1,15 @@
-/** For a build whose files are served while it goes on. Vite writes over them in place, so that a reader may get half of one. */
+/**
+ * Publishes watch-build output atomically. Vite overwrites files in place, so a reader could see a partial
+ * file.
+ */
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { UserConfig } from 'vite';
 import { retryWhileHeld } from '../../electron/storage/held.ts';
 
 /**
- * Has a build write into `aside`, and then moves each file whole to `served`: pages last, since they name the others.
- * Both are absolute paths on one file system.
+ * Builds into `stagingDir`, then renames each file into `servedDir`. HTML goes last because it references the
+ * rest. Both paths must be absolute and on the same file system.
  */
 export function publishing(aside: string, served: string): UserConfig {
   const writeBundle = async () => {

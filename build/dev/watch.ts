@@ -1,4 +1,4 @@
-/** The builds of `npm run build` as ones that go on: each part is built anew when a file of it changes. */
+/** Runs the builds of `npm run build` in watch mode. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build, mergeConfig } from 'vite';
@@ -8,9 +8,9 @@ import type { BuildEvent, Part } from './progress.ts';
 import { publishing } from './publish.ts';
 
 /**
- * Starts all builds; each tells how it goes, again and again. Errors in the sources are printed by the
- * builds themselves. Rejects where a build cannot even begin.
- * @param root the project's folder
+ * Starts all watchers and reports their events. Vite prints source errors itself. Rejects if a watcher cannot
+ * start.
+ * @param root the project root
  */
 export async function watchAll(root: string, heard: (part: Part, event: BuildEvent) => void): Promise<void> {
   const dist = (folder: string) => join(root, 'dist', folder);
@@ -20,7 +20,7 @@ export async function watchAll(root: string, heard: (part: Part, event: BuildEve
     preload,
     renderer: mergeConfig(renderer, publishing(dist('renderer-next'), dist('renderer'))),
   };
-  // Emptied once: an app that runs goes on reading what it was built with.
+  // Clean only once, because a running app still reads files from its own build.
   await Promise.all(
     ['node', 'renderer', 'renderer-next'].map((folder) => rm(dist(folder), { recursive: true, force: true })),
   );
@@ -35,7 +35,7 @@ async function watchPart(configuration: UserConfig, heard: (event: BuildEvent) =
     build: { watch: {}, emptyOutDir: false },
   };
   const watcher = await build(mergeConfig(configuration, watching) as InlineConfig);
-  if (!('on' in watcher)) throw new Error('Vite does not watch.');
+  if (!('on' in watcher)) throw new Error('Vite did not return a watcher.');
   watcher.on('event', (event) => {
     if (event.code === 'BUNDLE_START') heard('begun');
     else if (event.code === 'BUNDLE_END') heard('built');

@@ -1,4 +1,4 @@
-/** SVG to pixels, the same on every machine: the renderer is WebAssembly and the drawings have no text. */
+/** Rasterises SVG reproducibly: the renderer is WebAssembly and the icons contain no text. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
@@ -12,7 +12,7 @@ export type Picture = Readonly<{
 
 let ready: Promise<void> | null = null;
 
-/** Loads the renderer, once a process. */
+/** Loads the renderer once per process. */
 export function loadRenderer(): Promise<void> {
   ready ??= readFile(createRequire(import.meta.url).resolve('@resvg/resvg-wasm/index_bg.wasm')).then((wasm) =>
     initWasm(wasm),

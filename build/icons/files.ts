@@ -1,4 +1,4 @@
-/** Every icon that the app and its packages need, as files below one folder. */
+/** Generates every icon file that the app and its packages need. */
 import {
   colourIcon,
   TEMPLATE_SIZES,
@@ -12,19 +12,19 @@ import { icoFile } from './ico.ts';
 import { appSource, traySource } from './sources.ts';
 
 export type IconFile = Readonly<{
-  /** Below the folder of icons, with `/`. */
+  /** Relative to the icon directory, separated by `/`. */
   path: string;
   bytes: Uint8Array;
 }>;
 
-/** A Linux desktop's theme sizes, and the largest that any package asks for. */
+/** Linux icon theme sizes, plus the largest size any package needs. */
 export const APP_SIZES = [16, 24, 32, 48, 64, 128, 256, 512, 1024] as const;
 const ICO_SIZES = [16, 20, 24, 32, 40, 48, 64, 128, 256] as const;
 const LARGEST = 1024;
 /** Apple's grid: the tile is 824 of 1,024 pixels wide. */
 const MAC_TILE = 824 / 1024;
 
-/** Draws them all; the same bytes each time. */
+/** Renders all icons. The output is deterministic. */
 export async function iconFiles(): Promise<readonly IconFile[]> {
   await loadRenderer();
   return [...(await trayIcons()), ...(await appIcons())];
@@ -60,7 +60,7 @@ async function appIcons(): Promise<readonly IconFile[]> {
   ];
 }
 
-/** The drawing as `part` of the width, in the middle. */
+/** Centres the image, scaled to `fraction` of the width. */
 function withMargin(svg: string, part: number): string {
   const edge = (100 * (1 - part)) / 2;
   const inner = svg.replace(

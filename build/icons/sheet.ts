@@ -1,20 +1,20 @@
-/** One picture of every icon at every size on light and dark, to be looked at. */
+/** A contact sheet of every icon at every size, for visual review. */
 import { TEMPLATE_SIZES, TRAY_SIZES, TRAY_STATES } from '../../electron/desktop/tray/icon-files.ts';
 import { BLACK, COLOURS, inColour } from './colours.ts';
 import { draw, loadRenderer } from './draw.ts';
 import { appSource, traySource } from './sources.ts';
 
-/** Panels as they are found: white, KDE's light and dark, Windows' dark. */
+/** Common panel colours: white, KDE light, KDE dark, Windows dark. */
 const PANELS = ['#ffffff', '#eff0f1', '#31363b', '#1c1c1c'] as const;
 const DARK_FROM = 2;
 const WHITE = '#ffffff';
 const APP_SIZES = [16, 24, 32, 48, 64] as const;
 const GAP = 12;
 const ROW = 64 + GAP;
-/** The smallest size again, pixel by pixel: as large as the largest. */
+/** The smallest icon is also shown magnified to the largest size. */
 const MAGNIFIED = TRAY_SIZES[0] * 4;
 
-/** A PNG. */
+/** Returns a PNG. */
 export async function contactSheet(): Promise<Uint8Array> {
   await loadRenderer();
   const rows = await Promise.all(
@@ -24,7 +24,7 @@ export async function contactSheet(): Promise<Uint8Array> {
       return (dark: boolean) => [
         { svg: coloured, size: TRAY_SIZES[0], shown: MAGNIFIED },
         ...TRAY_SIZES.map((size) => ({ svg: coloured, size, shown: size })),
-        // As macOS colours a template.
+        // Mimics how macOS tints a template image.
         ...TEMPLATE_SIZES.map((size) => ({ svg: inColour(svg, dark ? WHITE : BLACK), size, shown: size })),
       ];
     }),

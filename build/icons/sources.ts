@@ -1,13 +1,13 @@
-/** The drawings, as they are kept. */
+/** Reads the icons' SVG sources. */
 import { readFile } from 'node:fs/promises';
 import type { TrayState } from '../../electron/desktop/tray/icon-files.ts';
 
-/** A drawing of 16 × 16 units in `currentColor`. */
+/** A 16 × 16 SVG drawn in `currentColor`. */
 export function traySource(state: TrayState): Promise<string> {
   return readFile(new URL(`tray-${state}.svg`, import.meta.url), 'utf8');
 }
 
-/** The app's sign is the console's too. */
+/** The app shares its icon with the web UI. */
 export function appSource(): Promise<string> {
   return readFile(new URL('../../renderer/public/icon.svg', import.meta.url), 'utf8');
 }

@@ -1,4 +1,4 @@
-/** Bundles the simulators with one mutant in it, and lets it run in a worker. */
+/** Bundles the simulators with one mutant applied and runs them in a worker. */
 import { readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,20 +9,20 @@ import type { Heard, Hunt, Mutant } from './types.ts';
 const SOURCES = fileURLToPath(new URL('../../electron/', import.meta.url));
 const HUNTER = fileURLToPath(new URL('hunter.ts', import.meta.url));
 /**
- * A seed takes 30 ms, of the shop some seconds; what takes this long never ends. Both by the clock and in this process's share
- * of the processors: a busy machine may spare it none for a minute, and other hunters may be at work in it.
+ * A core seed takes 30 ms and a shop seed a few seconds, so one that takes this long has hung. Both wall and
+ * CPU time must exceed it: a busy machine may starve the process, and other workers add to its CPU time.
  */
 const ENDLESS_MS = 60_000;
 const LOOK_MS = 1_000;
 
-/** `seeds`: how many it took. */
+/** `seeds` is the number of seeds it took to catch the mutant. */
 export type Fate = Readonly<{ kind: 'caught'; seeds: number; by: string } | { kind: 'escaped' }>;
 
-/** @throws Error where the mutant does not fit the source any more */
+/** @throws Error if the mutant no longer matches the source */
 export function mutate(source: string, { name, find, replace }: Mutant): string {
   const parts = source.split(find);
   if (parts.length !== 2) {
-    throw new Error(`Mutant ${name}: what it replaces stands there ${parts.length - 1} times, not once.`);
+    throw new Error(`Mutant ${name}: the search text occurs ${parts.length - 1} times, not once.`);
   }
   return parts.join(replace);
 }
@@ -30,15 +30,15 @@ export function mutate(source: string, { name, find, replace }: Mutant): string 
 export const sourceOf = ({ file }: Mutant): Promise<string> => readFile(join(SOURCES, file), 'utf8');
 
 /**
- * @param mutant null: everything as it is
- * @param directory where the bundle is put
+ * @param mutant null to run the unmodified source
+ * @param directory output directory for the bundle
  */
 export async function hunt(mutant: Mutant | null, directory: string, asked: Hunt): Promise<Fate> {
   const name = mutant?.name ?? `unchanged-${asked.level}`;
   await build({
     configFile: false,
     logLevel: 'silent',
-    // The bundle lies where no packages are.
+    // The output directory has no node_modules.
     ssr: { noExternal: true },
     plugins: mutant === null ? [] : [planting(mutant)],
     build: {
@@ -73,11 +73,11 @@ function watch(worker: Worker, { from }: Hunt): Promise<Fate> {
   return new Promise<Fate>((resolve, reject) => {
     const caught = (seed: number, by: string): Fate => ({ kind: 'caught', seeds: seed - from + 1, by });
     timer = setInterval(() => {
-      if (spentMs() > ENDLESS_MS) resolve(caught(trying, 'it never ends'));
+      if (spentMs() > ENDLESS_MS) resolve(caught(trying, 'hang'));
     }, LOOK_MS);
     worker.on('error', reject);
-    // It waits for what nothing is left to bring about. One that has told its fate is heard before.
-    worker.on('exit', () => resolve(caught(trying, 'it never ends')));
+    // The event loop drained with a promise still pending. A posted result always arrives before `exit`.
+    worker.on('exit', () => resolve(caught(trying, 'hang')));
     worker.on('message', (heard: Heard) => {
       if (heard.kind === 'escaped') resolve(heard);
       else if (heard.kind === 'caught') resolve(caught(heard.seed, heard.by));

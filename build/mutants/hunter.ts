@@ -1,4 +1,4 @@
-/** In a worker, with what was bundled for it: runs seeds until one fails, and tells which and why. */
+/** Worker entry point: runs seeds until one fails, then reports the seed and the error. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { LEVELS } from '../sim/levels.ts';
 import type { Heard, Hunt } from './types.ts';

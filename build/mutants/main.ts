@@ -1,6 +1,6 @@
 /**
- * `npm run sim:mutants [-- --seeds N] [NAME …]`: plants each known mistake and tells how many seeds the simulators
- * take to find it. Ends with 1 where one escapes.
+ * `npm run sim:mutants [-- --seeds N] [NAME …]`: applies each mutant and prints how many seeds the simulators
+ * need to catch it. Exits with 1 if any mutant survives.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';

@@ -10,10 +10,10 @@ import { MUTANTS } from './mutants.ts';
 const directory = await mkdtemp(join(tmpdir(), 'printraft-mutants-'));
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
-describe('what is wrong in one place', () => {
-  it('is named once', () => expect(new Set(MUTANTS.map(({ name }) => name)).size).toBe(MUTANTS.length));
+describe("mutants", () => {
+  it("have unique names", () => expect(new Set(MUTANTS.map(({ name }) => name)).size).toBe(MUTANTS.length));
 
-  it.concurrent.each(MUTANTS)('is found by the simulator of the $level: $name ($rule)', async (mutant) => {
+  it.concurrent.each(MUTANTS)("the $level simulator catches $name ($rule)", async (mutant) => {
     expect(
       await hunt(mutant, directory, {
         level: mutant.level,
@@ -28,27 +28,27 @@ describe('what is wrong in one place', () => {
     });
   });
 
-  it('is found where it has a seed wait for ever', async () => {
+  it("count as caught if a seed hangs", async () => {
     const find = 'return run.timeline.asTheClock(';
     const mutant = { name: 'waits', rule: '', level: 'shop', file: 'testing/simulation/run.ts' } as const;
     const asked = { level: 'shop', from: 1, seeds: 1, steps: 1 } as const;
     const replace = `await new Promise(() => undefined); ${find}`;
-    expect(await hunt({ ...mutant, find, replace }, directory, asked)).toMatchObject({ by: 'it never ends' });
+    expect(await hunt({ ...mutant, find, replace }, directory, asked)).toMatchObject({ by: 'hang' });
   });
 
-  it('fits the source exactly once, or says so', async () => {
+  it("throw unless they match the source exactly once", async () => {
     const [mutant] = MUTANTS;
-    if (mutant === undefined) throw new Error('There are none.');
+    if (mutant === undefined) throw new Error('No mutants are defined.');
     const source = await sourceOf(mutant);
     expect(mutate(source, mutant)).not.toBe(source);
-    expect(() => mutate('nothing of it', mutant)).toThrow(/stands there 0 times/);
+    expect(() => mutate('unrelated source', mutant)).toThrow(/occurs 0 times/);
   });
 });
 
 it.each([
   { level: 'core', seeds: isFullDepth ? 200 : 20 },
   { level: 'shop', seeds: isFullDepth ? 20 : 2 },
-] as const)('the $level as it is goes through the same without a fault', async (asked) => {
+] as const)("the unmodified $level passes", async (asked) => {
   const { steps } = LEVELS[asked.level];
   expect(await hunt(null, directory, { ...asked, from: 1, steps })).toEqual({ kind: 'escaped' });
 });

@@ -1,7 +1,6 @@
 /**
- * Versions of the core, and of what stands around it, that are each wrong in one place, as somebody might write it who
- * has not understood one rule. The simulators have to find every one of them, or they would not find such a mistake of
- * ours either.
+ * Mutants of the Raft core and the code around it, each breaking one rule. The simulators must catch all of
+ * them, which shows that they would catch a real bug of the same kind.
  */
 import { SHOP_MUTANTS } from './shop-mutants.ts';
 import type { Mutant } from './types.ts';
@@ -11,7 +10,7 @@ const VOTE_REPLY = "sendOnceDurable(server, from, { type: 'voteReply', term: ser
 const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'vote-before-fsync',
-    rule: 'a vote is on disk before it is told (fig. 2)',
+    rule: 'a vote is persisted before it is sent (fig. 2)',
     file: 'raft/election.ts',
     find: VOTE_REPLY,
     replace: "send(server, from, { type: 'voteReply', term: server.term, granted });",
@@ -25,7 +24,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'vote-twice',
-    rule: 'one vote in a term (§5.2)',
+    rule: 'at most one vote per term (§5.2)',
     file: 'raft/election.ts',
     find: '    (server.vote === null || server.vote === from) &&\n',
     replace: '',
@@ -40,7 +39,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'pre-votes-elect',
-    rule: 'a pre-vote is no vote (dissertation §9.6)',
+    rule: 'a pre-vote does not count as a vote (dissertation §9.6)',
     file: 'raft/election.ts',
     find: "server.role = 'candidate';\n  server.votes.clear();",
     replace: "server.role = 'candidate';\n  server.preVotes.forEach((id) => server.votes.add(id));",
@@ -48,7 +47,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'longer-log-wins',
     foundAt: 26,
-    rule: 'the later last term is more up to date than the longer log (§5.4.1)',
+    rule: 'a higher last term beats a longer log (§5.4.1)',
     file: 'raft/election.ts',
     find: 'return lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex);',
     replace: 'return lastIndex >= log.lastIndex;',
@@ -56,7 +55,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'later-term-suffices',
     foundAt: 52,
-    rule: 'in one term the longer log is more up to date (§5.4.1)',
+    rule: 'with equal last terms the longer log wins (§5.4.1)',
     file: 'raft/election.ts',
     find: '(lastTerm === log.lastTerm && lastIndex >= log.lastIndex);',
     replace: 'lastTerm === log.lastTerm;',
@@ -70,7 +69,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'leader-counts-itself-early',
-    rule: 'the leader counts itself once its own disk has it (dissertation §10.2.1)',
+    rule: 'the leader counts itself only after its own sync (dissertation §10.2.1)',
     file: 'raft/commit.ts',
     find: 'id === server.id ? server.durability.stable :',
     replace: 'id === server.id ? server.log.lastIndex :',
@@ -85,14 +84,14 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'acknowledged-before-fsync',
-    rule: 'a follower acknowledges what is on its disk (fig. 2)',
+    rule: 'a follower acknowledges only durable entries (fig. 2)',
     file: 'raft/following.ts',
     find: "sendOnceDurable(server, from, { type: 'appendReply', term: server.term, match });",
     replace: "send(server, from, { type: 'appendReply', term: server.term, match });",
   },
   {
     name: 'late-append-truncates',
-    rule: 'only a conflict truncates, a late and shorter append does not (§5.3)',
+    rule: 'only a conflict truncates the log, never a stale append (§5.3)',
     file: 'raft/following.ts',
     find: 'const next = entries[added];\n',
     replace:
@@ -100,7 +99,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'previous-entry-unchecked',
-    rule: 'an append fits only where the entry before it is the same (§5.3)',
+    rule: 'an append is accepted only if the previous entry matches (§5.3)',
     file: 'raft/following.ts',
     find: '} else return reject(server, from, message);',
     replace: '} else if (present === null) return reject(server, from, message);',
@@ -108,21 +107,21 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'heartbeat-commits-beyond-match',
     foundAt: 47,
-    rule: 'a heartbeat tells a commit index that the follower is known to hold',
+    rule: 'the commit index in a heartbeat is capped at the match index',
     file: 'raft/heartbeat.ts',
     find: 'Math.min(peer.match, server.commit)',
     replace: 'server.commit',
   },
   {
     name: 'stale-disk-completion',
-    rule: 'a write that completes does not vouch for what took its place meanwhile',
+    rule: 'a completed write does not make replacement entries stable',
     file: 'raft/durability.ts',
     find: 'for (const write of this.#pending) write.lastIndexAfter = Math.min(write.lastIndexAfter, index - 1);',
     replace: '',
   },
   {
     name: 'stable-after-truncation',
-    rule: 'what was cut off is not on disk any more',
+    rule: 'truncation lowers the stable index',
     file: 'raft/durability.ts',
     find: 'this.#stable = Math.min(this.#stable, index - 1);',
     replace: '',
@@ -138,7 +137,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'read-confirmed-by-the-past',
     foundAt: 260,
-    rule: 'only an answer to a heartbeat sent after the read confirms it',
+    rule: 'only heartbeats sent after a read can confirm it',
     file: 'raft/reads.ts',
     find: '?? 0) >= round,',
     replace: '?? 0) >= round - 1,',
@@ -146,14 +145,14 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'read-before-own-entry',
     foundAt: 7,
-    rule: 'a new leader knows what is committed once an entry of its own term is (dissertation §6.4)',
+    rule: 'a new leader serves reads only after committing in its term (dissertation §6.4)',
     file: 'raft/reads.ts',
     find: '  if (!hasCommittedInTerm(server)) return;\n',
     replace: '',
   },
   {
     name: 'configuration-when-committed',
-    rule: 'a configuration is in force from its appending on (§6)',
+    rule: 'a configuration takes effect when appended (§6)',
     file: 'raft/server.ts',
     find: 'return server.configurations.newest.configuration;',
     replace:
@@ -162,42 +161,42 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'configuration-not-rolled-back',
     foundAt: 13,
-    rule: 'a configuration that is cut off is in force no more (§6)',
+    rule: 'a truncated configuration is rolled back (§6)',
     file: 'raft/configuration.ts',
     find: 'this.#known = this.#known.filter((known) => known.index < index);',
     replace: '',
   },
   {
     name: 'joint-by-the-new-alone',
-    rule: 'a joint configuration needs a majority of each half, to commit (§6)',
+    rule: 'a joint configuration needs both majorities to commit (§6)',
     file: 'raft/configuration.ts',
     find: 'return outgoing.length === 0 ? index : Math.min(index, majorityIndex(outgoing, held));',
     replace: 'return index;',
   },
   {
     name: 'elected-by-the-new-alone',
-    rule: 'a joint configuration needs a majority of each half, to elect (§6)',
+    rule: 'a joint configuration needs both majorities to elect (§6)',
     file: 'raft/configuration.ts',
     find: 'return isMajority(voters, agrees) && (outgoing.length === 0 || isMajority(outgoing, agrees));',
     replace: 'return isMajority(voters, agrees);',
   },
   {
     name: 'two-changes-at-once',
-    rule: 'one change of who takes part at a time (§6)',
+    rule: 'one membership change at a time (§6)',
     file: 'raft/membership.ts',
     find: "if (isJoint(configurations.newest.configuration) || !isConfigurationCommitted(server)) return 'changing';",
     replace: '',
   },
   {
     name: 'joint-for-ever',
-    rule: 'whoever leads leaves a joint configuration (§6)',
+    rule: 'any leader completes a joint configuration change (§6)',
     file: 'raft/membership.ts',
     find: "append(server, [{ kind: 'configuration', configuration: { ...configuration, outgoing: [] }, data }]);",
     replace: '',
   },
   {
     name: 'hands-over-to-one-behind',
-    rule: 'a successor has everything on its disk (dissertation §3.10)',
+    rule: 'a transfer target must have the whole log on disk (dissertation §3.10)',
     file: 'raft/handover.ts',
     find: 'if (leading.peers.get(handover.to)?.match !== log.lastIndex) return;',
     replace: '',
@@ -205,7 +204,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'hands-over-for-ever',
     foundAt: 33,
-    rule: 'a successor that does not take over is given up',
+    rule: 'a leadership transfer times out',
     file: 'raft/handover.ts',
     find: 'leading.handover.ticksLeft -= 1;',
     replace: '',
@@ -213,7 +212,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'heals-too-early',
     foundAt: 390,
-    rule: 'a damaged log is whole once an entry of the present term is committed and here',
+    rule: 'a damaged log is repaired once it holds a committed entry of the current term',
     file: 'raft/damage.ts',
     find: '  if (server.log.termAt(known) !== server.term) return;\n',
     replace: '',
@@ -221,7 +220,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'snapshots-mixed',
     foundAt: 58,
-    rule: 'chunks of two senders are never put together',
+    rule: 'chunks from different senders are never combined',
     file: 'raft/snapshot-receiving.ts',
     find: 'if (receiving !== null && receiving.from === from && receiving.term === term) {',
     replace: 'if (receiving !== null) {',
@@ -229,21 +228,21 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'damaged-votes',
     foundAt: 63,
-    rule: 'whoever forgot what it acknowledged does not vote',
+    rule: 'a node that lost acknowledged entries does not vote',
     file: 'raft/election.ts',
     find: 'return isDamaged(server) || leaderIsFresh',
     replace: 'return leaderIsFresh',
   },
   {
     name: 'window-never-freed',
-    rule: 'an acknowledgement makes room for the next append',
+    rule: 'an acknowledgement frees the in-flight window',
     file: 'raft/progress.ts',
     find: 'peer.inflight = peer.inflight.filter(({ last }) => last > match);',
     replace: '',
   },
   {
     name: 'lost-probe-is-the-last',
-    rule: 'a probe that was lost is sent again',
+    rule: 'a lost probe is resent',
     file: 'raft/replication.ts',
     find: "if (peer.state === 'probe' && stuck) peer.probing = false;",
     replace: '',
@@ -251,14 +250,14 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'stalled-disk-leads-on',
     foundAt: 35,
-    rule: 'a leader whose own disk hangs hands over, if the others can do without it',
+    rule: 'a leader with a stalled disk transfers leadership if the others form a quorum',
     file: 'raft/stalled-disk.ts',
     find: 'if (tooLong < 0 ||',
     replace: 'if (true ||',
   },
   {
     name: 'no-entry-of-the-own-term',
-    rule: 'a new leader appends an entry of its own (§8)',
+    rule: 'a new leader appends a no-op (§8)',
     file: 'raft/leadership.ts',
     find: "  append(server, [{ kind: 'noop' }]);\n",
     replace: '',

@@ -1,17 +1,20 @@
-/** Mistakes around the core: in sessions, keys, the disk's queue, reads, snapshots and policy. */
+/**
+ * Mutants outside the core: sessions, idempotency keys, the disk queue, reads, snapshots and the voter
+ * policy.
+ */
 import type { Mutant } from './types.ts';
 
 export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'retry-applied-twice',
-    rule: 'a command of a session is applied once, and gets its first answer again (§8)',
+    rule: 'a retried command is applied once and gets its original result (§8)',
     file: 'replica/sessions.ts',
     find: '    if (first !== undefined) return first.outcome;\n',
     replace: '',
   },
   {
     name: 'below-the-window-applied',
-    rule: 'what lies below the answers that are kept is not applied (dissertation §6.3)',
+    rule: 'a command below the session window is not applied (dissertation §6.3)',
     file: 'replica/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
     replace: '',
@@ -19,7 +22,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'key-applied-twice',
     foundAt: 3,
-    rule: 'the same Idempotency-Key gets the first answer, on whichever workstation',
+    rule: 'a repeated Idempotency-Key gets the original result on any workstation',
     file: 'replica/keys.ts',
     find: '    if (first !== undefined) {',
     replace: '    if (first !== undefined && first.command !== command) {',
@@ -27,14 +30,14 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'keys-not-in-snapshots',
     foundAt: 4,
-    rule: 'a snapshot holds what makes retries safe',
+    rule: 'snapshots include idempotency keys',
     file: 'replica/keys.ts',
     find: '    return [...this.#records.values()];',
     replace: '    return [];',
   },
   {
     name: 'fsync-error-as-success',
-    rule: 'a sync that failed is never taken for one that went well',
+    rule: 'a failed sync is never treated as a success',
     file: 'replica/disk-queue.ts',
     find: '        await this.#storage.append(append);\n',
     replace: '        await this.#storage.append(append).catch(() => undefined);\n',
@@ -49,21 +52,21 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'merged-writes-lose-entries',
     foundAt: 6,
-    rule: 'one write in place of two has the effect of both',
+    rule: 'a merged write has the effect of both writes',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
     replace: 'entries: later.entries.length > 0 ? kept.concat(later.entries) : [] };',
   },
   {
     name: 'read-before-applied',
-    rule: 'a read waits until its index is applied here (dissertation §6.4)',
+    rule: 'a read waits until its index is applied locally (dissertation §6.4)',
     file: 'replica/reads.ts',
     find: '    this.applied(applied);\n',
     replace: '    this.applied(Math.max(applied, index));\n',
   },
   {
     name: 'refused-though-sent',
-    rule: 'not applied is said only of what no leader can have taken',
+    rule: 'a command is reported as not applied only if no leader can have accepted it',
     file: 'replica/submissions.ts',
     find: 'if (pending.open.size === 0 && waited >= TAKE_MS) {',
     replace: 'if (waited >= TAKE_MS) {',
@@ -71,14 +74,14 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'any-refusal-counts',
     foundAt: 37,
-    rule: 'a refusal of one sending says nothing of the others',
+    rule: 'a rejected attempt does not settle the other attempts',
     file: 'replica/submissions.ts',
     find: '    if (pending === undefined || !pending.open.delete(attempt)) return;\n',
     replace: '    if (pending === undefined) return;\n    pending.open.clear();\n',
   },
   {
     name: 'own-clock-in-apply',
-    rule: 'applying depends on nothing but the log',
+    rule: 'apply depends only on the log',
     file: 'replica/machine.ts',
     find: 'return { at, index,',
     replace: 'return { at: at + Math.random(), index,',
@@ -86,7 +89,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'lagging-learner-promoted',
     foundAt: 92,
-    rule: 'whoever lags does not vote (dissertation §4.2.1)',
+    rule: 'a lagging learner is not promoted (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
     find: `  if (now - since < stableFor(flaps, rules)) return false;
   if (!isClose(member, knowledge, rules)) return false;
@@ -97,7 +100,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'silent-voters-dropped',
     foundAt: 3,
-    rule: 'the voters never become fewer because some look dead',
+    rule: 'unreachable voters are never dropped without replacement',
     file: 'membership/policy/voters.ts',
     find: 'const substituted = departures.slice(0, candidates.length).map(({ member }) => member);',
     replace: 'const substituted = departures.map(({ member }) => member);',

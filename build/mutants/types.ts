@@ -1,25 +1,25 @@
-/** What is planted, what is asked of a hunter, and what it tells. */
+/** Types shared by the mutant runner and its worker. */
 import type { LevelName } from '../sim/levels.ts';
 
 export type Mutant = Readonly<{
   name: string;
-  /** What the rule is, and where it stands. */
+  /** The rule that the mutant breaks, with its citation. */
   rule: string;
-  /** Which simulator has to find it. */
+  /** The simulator that must catch it. */
   level: LevelName;
-  /** Below electron/. */
+  /** Path relative to electron/. */
   file: string;
-  /** Stands there exactly once. */
+  /** Must occur exactly once in the file. */
   find: string;
   replace: string;
   /**
-   * The seed that found it, as `npm run sim:mutants` told: the tests begin to look there. Once the simulator or what it runs
-   * has changed it is a seed like any other, and they take longer.
+   * The seed that last caught it, as printed by `npm run sim:mutants`. Tests start from this seed. If code
+   * changes make it stale, they only take longer.
    */
   foundAt?: number;
 }>;
 
-/** Seeds `from` and on, each run for so many steps. */
+/** Run `seeds` seeds starting at `from`, each for `steps` steps. */
 export type Hunt = Readonly<{ level: LevelName; from: number; seeds: number; steps: number }>;
 
 export type Heard =

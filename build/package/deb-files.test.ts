@@ -9,8 +9,8 @@ const FACTS = {
   installedSize: 1234,
 };
 
-describe('the control file', () => {
-  it('has the fields that Debian Policy §5.3 requires, each once, on a line of its own', () => {
+describe("controlFile", () => {
+  it("has each field required by Debian Policy §5.3 exactly once", () => {
     const lines = controlFile(FACTS).trimEnd().split('\n');
     const fields = lines.filter((line) => !line.startsWith(' ')).map((line) => line.split(':')[0]);
     for (const field of ['Package', 'Version', 'Architecture', 'Maintainer', 'Description', 'Depends']) {
@@ -19,7 +19,7 @@ describe('the control file', () => {
     expect(lines).toContain('Installed-Size: 1234');
   });
 
-  it('asks for libraries by the name of either side of the 64-bit time change', () => {
+  it("accepts library packages with or without the t64 suffix", () => {
     expect(controlFile(FACTS)).toContain('libgtk-3-0t64 | libgtk-3-0,');
   });
 });
@@ -27,11 +27,11 @@ describe('the control file', () => {
 it.each([
   ['1.2.0', '1.2.0'],
   ['1.2.0-beta.1', '1.2.0~beta.1'],
-])('version %s is %s in Debian’s order', (version, expected) => {
+])("converts version %s to Debian version %s", (version, expected) => {
   expect(debVersion(version)).toBe(expected);
 });
 
-it('what starts at login is configuration; the menu starts what is on the PATH, and knows its windows', () => {
+it("marks autostart as a conffile and sets the launcher command, URL scheme and window class", () => {
   expect(CONFFILES).toBe('/etc/xdg/autostart/printraft.desktop\n');
   expect(LAUNCHER).toMatch(/^\[Desktop Entry\]\n/);
   expect(LAUNCHER).toContain('\nExec=/usr/bin/printraft %U\n');

@@ -1,6 +1,6 @@
-/** The texts of a Debian package. Pure. */
+/** Generates the text files of a Debian package. Pure. */
 
-/** What Electron is linked with (`readelf -d`), and what it loads when it notifies. */
+/** Libraries that Electron links against (`readelf -d`), plus libnotify, which it loads lazily. */
 const DEPENDS = [
   'libasound2',
   'libatk-bridge2.0-0',
@@ -30,7 +30,7 @@ const DEPENDS = [
   'libxkbcommon0',
   'libxrandr2',
 ] as const;
-/** Those that 64-bit times renamed in newer releases; not all of the new ones provide the old name. */
+/** Renamed in the 64-bit time_t transition. Not all new packages provide the old name. */
 const RENAMED: readonly string[] = [
   'libasound2',
   'libatk-bridge2.0-0',
@@ -43,11 +43,11 @@ const RENAMED: readonly string[] = [
 
 export type DebFacts = Readonly<{
   version: string;
-  /** dpkg's word: amd64, arm64. */
+  /** dpkg architecture: amd64, arm64. */
   architecture: string;
   maintainer: string;
   description: string;
-  /** Of what is installed, in KiB. */
+  /** In KiB. */
   installedSize: number;
 }>;
 
@@ -69,15 +69,15 @@ export function controlFile(facts: DebFacts): string {
   ].join('\n');
 }
 
-/** A version in Debian's order: a prerelease sorts before its release by `~`, not by `-`. */
+/** Debian needs `~` instead of `-` to sort a prerelease before its release. */
 export function debVersion(version: string): string {
   return version.replace('-', '~');
 }
 
-/** /etc files belong to whoever runs the machine: kept as changed, and gone only with a purge. */
+/** dpkg preserves local edits to these files and removes them only on purge. */
 export const CONFFILES = '/etc/xdg/autostart/printraft.desktop\n';
 
-/** The class of the app's windows on X11 is its name; on Wayland they are known by this file's name. */
+/** X11 matches windows by StartupWMClass; Wayland matches them by this file's name. */
 export const LAUNCHER = desktopEntry({
   Name: 'PrintRaft',
   Comment: 'Printers, filament and jobs of the shop',

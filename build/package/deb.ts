@@ -1,7 +1,6 @@
 /**
- * A Debian package of the unpacked app, by dpkg-deb alone. It has no scripts: dpkg puts every file where it
- * belongs and takes it away again, and the desktop's own triggers see to menus and icons. People's records lie
- * in their home folders and are none of its files.
+ * Builds a Debian package from the unpacked app using only dpkg-deb. It needs no maintainer scripts: dpkg
+ * triggers update menus and icons. User data lives in home directories and is never touched.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -23,23 +22,23 @@ import { runQuietly } from '../run-quietly.ts';
 import { CONFFILES, controlFile, debVersion, LAUNCHER } from './deb-files.ts';
 
 export type DebOptions = Readonly<{
-  /** The unpacked app that electron-builder made. */
+  /** The unpacked app from electron-builder. */
   app: string;
-  /** The project's folder, built. */
+  /** The project root, after a build. */
   root: string;
-  /** Where the package goes. */
+  /** Output directory. */
   output: string;
 }>;
 
-/** xz takes minutes over 230 MB on a small machine. */
+/** xz takes minutes to compress 230 MB on a small machine. */
 const BUILD_MS = 1_200_000;
 const LOOK_MS = 10_000;
-/** A theme's sizes; larger ones serve other systems. */
+/** Sizes of the hicolor icon theme. */
 const HICOLOR = ['16x16', '24x24', '32x32', '48x48', '64x64', '128x128', '256x256', '512x512'] as const;
 
 /**
- * Makes `printraft_VERSION_ARCHITECTURE.deb`; answers its path. The variables DPKG_DEB_COMPRESSOR_TYPE and
- * DPKG_DEB_COMPRESSOR_LEVEL are dpkg-deb's own. Rejects with what dpkg-deb said.
+ * Builds `printraft_VERSION_ARCHITECTURE.deb` and returns its path. dpkg-deb honours DPKG_DEB_COMPRESSOR_TYPE
+ * and DPKG_DEB_COMPRESSOR_LEVEL. Rejects with dpkg-deb's output.
  */
 export async function makeDeb({ app, root, output }: DebOptions): Promise<string> {
   const manifest = JSON.parse(await readFile(join(root, 'package.json'), 'utf8')) as {
@@ -76,7 +75,7 @@ async function placeFiles(tree: string, app: string, root: string): Promise<void
   const program = join(tree, 'opt', 'PrintRaft');
   await mkdir(dirname(program), { recursive: true });
   await cp(app, program, { recursive: true, verbatimSymlinks: true });
-  // Chromium's sandbox where a kernel keeps user namespaces from ordinary programs, as Ubuntu's does.
+  // Chromium needs the setuid sandbox if unprivileged user namespaces are disabled, as on Ubuntu.
   await chmod(join(program, 'chrome-sandbox'), 0o4755);
   await mkdir(join(tree, 'usr', 'bin'), { recursive: true });
   await symlink('../../opt/PrintRaft/printraft', join(tree, 'usr', 'bin', 'printraft'));
@@ -105,7 +104,7 @@ async function copy(from: string, to: string): Promise<void> {
   await chmod(to, 0o644);
 }
 
-/** Whatever the umask of whoever builds: everybody may read or run what its owner may, and only root write. */
+/** Makes everything world-readable and writable only by root, regardless of the builder's umask. */
 async function openToAll(folder: string): Promise<void> {
   await chmod(folder, 0o755);
   for (const entry of await readdir(folder, { withFileTypes: true })) {

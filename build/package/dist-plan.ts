@@ -1,17 +1,17 @@
-/** What `npm run dist` was asked for. Pure. */
+/** Parses the arguments of `npm run dist`. Pure. */
 
 export type DistPlan = Readonly<{
-  /** For electron-builder, as they came. */
+  /** Arguments passed through to electron-builder. */
   passed: readonly string[];
-  /** A Debian package is made of the unpacked app afterwards. */
+  /** Whether to build a Debian package from the unpacked app. */
   deb: boolean;
-  /** Where the packages go, if not where electron-builder.yml says. */
+  /** Overrides the output directory in electron-builder.yml. */
   output: string | null;
-  /** Whether this machine's own Electron is the one to pack: nothing is made for another system or processor. */
+  /** True if every target matches the host's OS and architecture, so the local Electron can be packaged. */
   fitsHost: boolean;
 }>;
 
-/** The command line cannot be obeyed; the message is one sentence for the user. */
+/** Invalid command line. The message is shown to the user. */
 export class DistUsageError extends Error {
   override readonly name = 'DistUsageError';
 }
@@ -57,12 +57,12 @@ export function planDist(
       passed.push(arg);
     }
   }
-  // `--linux deb` and `--linux:deb`, `nsis:arm64`: a target may name a processor too.
+  // A target can also name an architecture, as in `nsis:arm64`.
   const platforms = passed.flatMap((arg) => PLATFORM_FLAGS[arg] ?? []);
   const archs = passed.flatMap((arg) => ARCH_FLAGS[arg] ?? ARCH_FLAGS[`--${arg.split(':')[1] ?? ''}`] ?? []);
   const fitsHost =
     platforms.every((platform) => platform === host.platform) && archs.every((arch) => arch === host.arch);
-  if (deb && passed.length > 0) throw new DistUsageError('--deb is made for this machine, and goes alone.');
-  if (deb && host.platform !== 'linux') throw new DistUsageError('--deb is made on Linux, with dpkg-deb.');
+  if (deb && passed.length > 0) throw new DistUsageError('--deb builds for this machine and cannot be combined with other targets.');
+  if (deb && host.platform !== 'linux') throw new DistUsageError('--deb requires Linux and dpkg-deb.');
   return { passed: deb ? ['--linux', 'dir'] : passed, deb, output, fitsHost };
 }

@@ -1,4 +1,4 @@
-/** Which Electron goes into a package where electron-builder shall not download one. */
+/** Finds a local Electron to package, so that electron-builder need not download one. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,8 +10,8 @@ const UNPACK_MS = 300_000;
 export type PackedElectron = Readonly<{ directory: string; version: string }>;
 
 /**
- * An unpacked Electron of this machine and its real version; null where there is none, and electron-builder
- * has to download the one that package.json names. Rejects with NoDesktopError where ELECTRON_DIST is wrong.
+ * Returns a local unpacked Electron and its version, or null if there is none. Rejects with NoDesktopError if
+ * ELECTRON_DIST is invalid.
  */
 export async function electronToPack(root: string): Promise<PackedElectron | null> {
   let directory: string;

@@ -1,13 +1,13 @@
-/** What electron-builder calls on its way; it loads plain JavaScript only. */
+/** electron-builder hooks. It can only load plain JavaScript. */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** False: there are no packages to look for, the build has bundled what the app uses. */
+/** Returning false skips dependency handling; the build has already bundled everything. */
 export function beforeBuild() {
   return Promise.resolve(false);
 }
 
-/** An unpacked Electron comes with a sample app, and perhaps with the marks of whoever unpacked it. */
+/** Removes Electron's sample app and any marker files left by unpacking. */
 export async function afterExtract({ appOutDir, electronPlatformName }) {
   const isMac = electronPlatformName === 'darwin';
   const resources = isMac ? join('Electron.app', 'Contents', 'Resources') : 'resources';

@@ -1,4 +1,4 @@
-/** The packed app: what is in it, what its fuses shut, and that it runs. */
+/** Tests the packaged app's contents, fuses and startup. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listPackage } from '@electron/asar';
@@ -14,7 +14,7 @@ import { iconFiles } from '../icons/files.ts';
 import { pack } from './testing/pack.ts';
 import type { Packed } from './testing/pack.ts';
 
-/** A fuse in the program's bytes: the digit 1, which @electron/fuses does not export. */
+/** Byte value of an enabled fuse, which @electron/fuses does not export. */
 const SET = '1'.charCodeAt(0);
 
 let packed: Packed;
@@ -28,7 +28,7 @@ afterAll(() => packed.remove());
 
 type Started = Readonly<{ app: RunningApp; url: string; data: string }>;
 
-/** Starts the packed app on an empty data directory. */
+/** Starts the packaged app on an empty data directory. */
 async function start(args: readonly string[] = [], env: Record<string, string> = {}): Promise<Started> {
   const data = await emptyPlace();
   const [http = 0, link = 0] = await freePorts(2);
@@ -42,8 +42,8 @@ async function start(args: readonly string[] = [], env: Record<string, string> =
   return { app, url: `http://127.0.0.1:${http}`, data };
 }
 
-describe('the packed app', () => {
-  it('holds these files and no others', async () => {
+describe("packaged app", () => {
+  it("contains exactly the expected files", async () => {
     const icons = (await iconFiles())
       .map(({ path }) => `/dist/desktop/icons/${path}`)
       .filter((path) => /\/(app\/|tray-)/.test(path));
@@ -65,12 +65,12 @@ describe('the packed app', () => {
     expect(named.sort()).toEqual(expected.sort());
   });
 
-  it('has no app beside its own', async () => {
+  it("omits the default Electron app", async () => {
     const all = await readFile(join(packed.app, 'resources', 'default_app.asar')).catch(() => null);
     expect(all).toBeNull();
   });
 
-  it('starts, shows its window, keeps records for REST, and ends', async () => {
+  it("starts, opens its window, serves the REST API and exits", async () => {
     const { app, url } = await start();
     await untilAdded(url, 'packed');
     const printers = (await (await fetch(`${url}/api/v1/printers`)).json()) as { id: string }[];
@@ -79,8 +79,8 @@ describe('the packed app', () => {
   });
 });
 
-describe('its fuses', () => {
-  it('are set in the program itself', async () => {
+describe("fuses", () => {
+  it("are set in the executable", async () => {
     const wire = await getCurrentFuseWire(executable);
     const on = (option: FuseV1Options) => Number(wire[option]) === SET;
     expect({
@@ -104,7 +104,7 @@ describe('its fuses', () => {
     });
   });
 
-  it('let nobody make it Node, load code into it, debug it, or lay another app beside its own', async () => {
+  it("block run-as-Node, NODE_OPTIONS, --inspect and loading an unpacked app", async () => {
     const place = await emptyPlace();
     const trace = join(place, 'trace');
     const script = join(place, 'intruder.cjs');
@@ -117,7 +117,7 @@ describe('its fuses', () => {
     const env = { ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: `--require ${script}` };
     const { app, url } = await start(['--inspect=0'], env);
 
-    // It is the app all the same, and nothing of that had an effect.
+    // The real app started and none of the attacks took effect.
     await until('an answer', async () => (await fetch(`${url}/api/v1/printers`)).ok);
     expect(await readFile(trace, 'utf8').catch(() => null)).toBeNull();
     expect(app.stderr).not.toContain('Debugger listening');

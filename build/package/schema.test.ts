@@ -1,4 +1,7 @@
-/** electron-builder.yml, with all that is not built on one machine: read and judged by electron-builder itself. */
+/**
+ * Validates electron-builder.yml with electron-builder itself, including targets that cannot be built on this
+ * machine.
+ */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,12 +22,12 @@ beforeAll(async () => {
 const validate = (candidate: Configuration) => validateConfiguration(candidate, new DebugLogger(false));
 
 describe('electron-builder.yml', () => {
-  it('is as electron-builder’s schema wants it', async () => {
+  it("matches the electron-builder schema", async () => {
     await expect(validate(config)).resolves.toBeUndefined();
   });
 
   it.each(['nsis', 'mac', 'deb', 'rpm', 'electronFuses'] as const)(
-    'would be refused with a word in %s that electron-builder does not know',
+    "fails validation with an unknown key in %s",
     async (part) => {
       await expect(validate({ ...config, [part]: { ...config[part], perMachina: true } })).rejects.toThrow(
         `configuration.${part} `,
@@ -32,18 +35,18 @@ describe('electron-builder.yml', () => {
     },
   );
 
-  it('makes what people install on each system', () => {
+  it("defines installers for every platform", () => {
     const both = ['x64', 'arm64'];
     expect(config.win?.target).toEqual([{ target: 'nsis', arch: both }]);
     expect(config.mac?.target).toEqual([{ target: 'dmg', arch: both }]);
     expect(config.linux?.target).toEqual(['AppImage', 'deb', 'rpm']);
   });
 
-  it('opens invitations that are links', () => {
+  it("registers the URL scheme for invitations", () => {
     expect(config.protocols).toEqual([{ name: 'PrintRaft invitation', schemes: ['printraft'] }]);
   });
 
-  it('names only files that are there', () => {
+  it("references only files that exist", () => {
     const hooks = [config.beforeBuild, config.afterExtract].map(String);
     const named = [config.nsis?.include, config.mac?.entitlements, config.mac?.entitlementsInherit, ...hooks];
     const started = [config.deb, config.rpm]
@@ -56,8 +59,8 @@ describe('electron-builder.yml', () => {
   });
 });
 
-describe('the installer for Windows', () => {
-  it('lets workstations reach the program on the ports that it uses, not from public networks, and takes each rule back', async () => {
+describe("Windows installer", () => {
+  it("opens the firewall ports on non-public networks and removes the rules on uninstall", async () => {
     expect(config.nsis).toMatchObject({ perMachine: true, oneClick: false });
     const script = await readFile(join(ROOT, config.nsis?.include ?? ''), 'utf8');
     const added = [...script.matchAll(/add rule name="\$\{(\w+)\}" (.*)'/g)].map(([, name, rest]) => ({
@@ -76,8 +79,8 @@ describe('the installer for Windows', () => {
   });
 });
 
-describe('the app on macOS', () => {
-  it('asks for the local network by name, and gives up nothing of the hardened runtime but what V8 needs', async () => {
+describe("macOS app", () => {
+  it("declares local network use and has only the JIT entitlement", async () => {
     expect(config.mac).toMatchObject({ hardenedRuntime: true });
     expect(config.mac?.extendInfo).toMatchObject({
       NSLocalNetworkUsageDescription: expect.stringContaining('local network') as unknown,

@@ -1,14 +1,14 @@
-/** `npm run scenario -- FILE…`: plays scenarios of consensus and compares what happens with what they say. */
+/** `npm run scenario -- FILE…`: runs Raft scenarios and compares their output with the expected output. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { createProgram } from '../../electron/flags.ts';
 import { runScenario } from '../../electron/raft/testing/scenario/interpreter.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
-/** Lines before the one that differs. */
+/** Lines of context before the first difference. */
 const CONTEXT = 5;
 
-/** @returns whether it is as the file says */
+/** @returns whether the output matches the file */
 async function play(file: string, write: boolean): Promise<boolean> {
   const expected = await readFile(file, 'utf8');
   const actual = runScenario(expected);
@@ -19,13 +19,13 @@ async function play(file: string, write: boolean): Promise<boolean> {
   return same;
 }
 
-/** The first line that differs: what follows may only be its consequences. */
+/** Prints only the first difference, since later ones may follow from it. */
 function tellDifference(expected: readonly string[], actual: readonly string[]): void {
   const at = actual.findIndex((line, i) => line !== expected[i]);
   const first = at === -1 ? actual.length : at;
   for (const line of actual.slice(Math.max(0, first - CONTEXT), first)) print(`    ${line}`);
-  print(`  - ${expected[first] ?? '(the end)'}`);
-  print(`  + ${actual[first] ?? '(the end)'}`);
+  print(`  - ${expected[first] ?? '(end of file)'}`);
+  print(`  + ${actual[first] ?? '(end of file)'}`);
 }
 
 async function main(): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * Every screen, dialog and state, in both themes: nothing that axe finds wrong, nothing cut at 200 % zoom, and nothing
- * that moves for whoever asked for less motion.
+ * Checks every scene in both themes for axe violations, clipping at 200% zoom and animation despite reduced
+ * motion.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -19,13 +19,13 @@ import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
 import { untilStill } from './stagehand.ts';
 
-/** Goes into every page: half as long as `axe.source`. */
+/** Injected into every page; half the size of `axe.source`. */
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** A window of 1280 × 900 whose user has zoomed to 200 %. */
+/** A 1280 × 900 window at 200% zoom. */
 const ZOOMED = { width: 640, height: 450 };
 
-/** Themes differ in colours alone: everything else that axe looks at is the same in both, and looked at once. */
+/** Themes differ only in colour, so the other rules run once. */
 const OF_COLOURS: RunOptions = {
   runOnly: { type: 'rule', values: ['color-contrast', 'link-in-text-block'] },
 };
@@ -35,8 +35,8 @@ const THEMES = [
 ] as const;
 
 /**
- * What is wrong by which rule, and where. An open menu lies at the end of the page, beside all landmarks: that is how menus are
- * done, and its items are reached from its button.
+ * Returns axe violations as rule and selectors. The region rule is off while a menu is open, because menus
+ * render in a portal outside the landmarks.
  */
 async function violations(page: Page, only: RunOptions): Promise<string[]> {
   await untilStill(page);
@@ -44,7 +44,7 @@ async function violations(page: Page, only: RunOptions): Promise<string[]> {
     (options) =>
       (globalThis as unknown as { axe: typeof axe }).axe.run({
         rules: { region: { enabled: document.querySelector('[role=menu]') === null } },
-        // What is right is thousands of elements, and nobody reads where they are.
+        // Skip collecting details for the thousands of passing elements.
         resultTypes: ['violations'],
         ...options,
       }),
@@ -53,17 +53,17 @@ async function violations(page: Page, only: RunOptions): Promise<string[]> {
   return found.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`);
 }
 
-/** Which form a scene is the scene of, by its name. */
+/** Maps a scene name to the form it shows. */
 const FORM_OF = new Map(Object.entries(FORMS).map(([form, { name }]) => [name, form]));
 const Desk = z.object({ state: z.object({ dialog: z.object({ form: z.string() }).nullable() }) });
 
-/** The form that the page has open, by what it keeps for its next load. */
+/** Reads the open form from the UI state in sessionStorage. */
 async function openForm(page: Page): Promise<string | undefined> {
   const kept = await page.evaluate(() => sessionStorage.getItem('printraft.desk'));
   return Desk.parse(JSON.parse(kept ?? 'null')).state.dialog?.form;
 }
 
-/** By how much the page, or a dialog over it, is wider than there is room. */
+/** Horizontal overflow of the page or a dialog, in pixels. */
 const overflow = (page: Page) =>
   page.evaluate(() =>
     Math.max(
@@ -72,7 +72,7 @@ const overflow = (page: Page) =>
     ),
   );
 
-describe.each(STAGES)('the stage %s', (stage) => {
+describe.each(STAGES)("stage %s", (stage) => {
   const play = onStage(stage, 'en');
 
   it.each(SCENES.filter((scene) => scene.stage === stage))(
@@ -94,7 +94,7 @@ describe.each(STAGES)('the stage %s', (stage) => {
   );
 });
 
-it('what moves would be found, and not what fades or turns slowly', async () => {
+it("findMotion reports movement but not fades or slow spinners", async () => {
   const browser = await chromium.launch(launchOptions(await findBrowser()));
   onTestFinished(() => browser.close());
   const page = await browser.newPage();

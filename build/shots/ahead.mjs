@@ -1,4 +1,4 @@
-/** Loaded into a workstation before it: its clock goes ahead by as many ms as its parent says. */
+/** Preloaded into a workstation. Offsets Date.now() by the number of ms that the parent process sends. */
 const now = Date.now;
 let ahead = 0;
 Date.now = () => now() + ahead;

@@ -1,6 +1,6 @@
 /**
- * `npm run shots:app`: pictures of the real app's window, light and dark, in .shots/: among its shop, reading
- * only, and where its workstation does not start.
+ * `npm run shots:app`: saves screenshots of the real app window to .shots/ in both themes: healthy, read-only
+ * and after a failed start.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -19,13 +19,13 @@ import { isolated } from '../isolation.ts';
 
 const OUT = fileURLToPath(new URL('../../.shots/', import.meta.url));
 const APP = 1;
-/** Pictures are for eyes: what fades in has to have arrived. */
+/** Lets fade-ins finish. */
 const SETTLE_MS = 600;
 
 const PICTURE = `require('electron').BrowserWindow.getAllWindows()[0].webContents.capturePage()
   .then((image) => image.toPNG().toString('base64'))`;
 
-/** Takes one of the window as it is, in both themes. */
+/** Captures the window in both themes. */
 async function take(shop: ShopProcesses, name: string, until: string): Promise<void> {
   const browser = await chromium.connectOverCDP(await shop.app(APP).devTools());
   const [context] = browser.contexts();
@@ -35,7 +35,7 @@ async function take(shop: ShopProcesses, name: string, until: string): Promise<v
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.waitForTimeout(SETTLE_MS);
-    // Not Playwright's: that waits for frames, and a screen that nobody sees may paint none.
+    // Playwright's screenshot waits for a frame, which a virtual display may never paint.
     const png = z.base64().parse(await inMain(shop.app(APP), PICTURE));
     await writeFile(join(OUT, `${name}-${colorScheme}.png`), png, 'base64');
   }
@@ -62,11 +62,11 @@ async function takeAll(): Promise<void> {
   } finally {
     await shop.stopAll();
   }
-  process.stdout.write(`6 pictures in ${OUT}\n`);
+  process.stdout.write(`6 screenshots in ${OUT}\n`);
 }
 
 if (process.env[ELECTRON] === undefined) {
-  // Once more, where there is a screen that nobody sees.
+  // Re-run this script on a virtual display.
   const env = { ...process.env, [ELECTRON]: await findElectron(), NO_AT_BRIDGE: '1' };
   const command = [process.execPath, '--import', 'tsx', fileURLToPath(import.meta.url)];
   const [file = '', ...args] = process.platform === 'linux' ? isolated(command, isRoot) : command;

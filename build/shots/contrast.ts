@@ -1,15 +1,15 @@
-/** Contrast of every visible text with what is behind it, by WCAG 2.2. Runs inside the page. */
+/** Checks the WCAG 2.2 contrast of all visible text. Runs in the page. */
 
 export type LowContrast = Readonly<{ text: string; ratio: number; wanted: number; where: string }>;
 
 /**
- * Texts below AA (4.5, or 3 where large), or below what is asked for, whatever their size. Self-contained, since its
- * source is sent into the page.
+ * Returns text below `minRatio`, or if that is null below AA (4.5, or 3 for large text). Must be
+ * self-contained because it is serialised into the page.
  */
 export function lowContrasts(asked: number | null): LowContrast[] {
   type Colour = readonly [number, number, number, number];
   const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
-  if (!canvas) throw new Error('There is no canvas to read colours with.');
+  if (!canvas) throw new Error('No 2D canvas context is available.');
   canvas.canvas.width = canvas.canvas.height = 1;
   const read = (css: string): Colour => {
     canvas.clearRect(0, 0, 1, 1);

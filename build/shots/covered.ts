@@ -1,4 +1,4 @@
-/** Text that runs into a button: put into the page, and gives a list that is empty where there is none. */
+/** Lists text that overlaps a control. Runs in the page. */
 export function covered(): readonly string[] {
   type Box = Readonly<{ left: number; top: number; right: number; bottom: number }>;
   const overlap = (one: Box, other: Box): Box => ({
@@ -7,15 +7,15 @@ export function covered(): readonly string[] {
     right: Math.min(one.right, other.right),
     bottom: Math.min(one.bottom, other.bottom),
   });
-  /** Less is what a line is higher than its letters. */
+  /** Ignores overlaps no larger than a line's leading. */
   const isSeen = ({ left, top, right, bottom }: Box) => right - left > 2 && bottom - top > 6;
-  /** What lies over the page, or stays while it is scrolled, may cover it. */
+  /** Fixed and sticky layers are allowed to cover the page. */
   const layerOf = (element: Element): Element | null => {
     for (let each: Element | null = element; each !== null; each = each.parentElement)
       if (['fixed', 'sticky'].includes(getComputedStyle(each).position)) return each;
     return null;
   };
-  /** As far as nothing around it cuts it off. */
+  /** Clips `box` to its ancestors' overflow. */
   const shownOf = (element: Element, box: Box): Box => {
     let shown = box;
     for (let each: Element | null = element; each !== null; each = each.parentElement)
@@ -23,7 +23,7 @@ export function covered(): readonly string[] {
         shown = overlap(shown, each.getBoundingClientRect());
     return shown;
   };
-  // What is folded away keeps its place, and nobody sees it.
+  // Collapsed controls have a box but are invisible.
   const controls = [...document.querySelectorAll('button, a, select, input')].filter((each) =>
     each.checkVisibility(),
   );
@@ -49,7 +49,7 @@ export function covered(): readonly string[] {
       const shown = shownOf(around, line);
       if (!isSeen(shown)) continue;
       for (const { element, ...button } of buttons) {
-        // A radio button lies unseen over the words of its label.
+        // An invisible radio input covers its own label.
         const isOwn = element.contains(node) || element.closest('label')?.contains(node) === true;
         const isOther = !isOwn && button.layer === layer;
         if (isOther && isSeen(overlap(shown, button.box)))

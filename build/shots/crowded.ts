@@ -1,4 +1,4 @@
-/** A shop that has much of everything, under names as long and as strange as people make them. */
+/** A large shop with long and unusual names. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
 
 const STRANGE = [
@@ -20,7 +20,7 @@ const MATERIALS = ['PLA', 'PETG', 'ASA', 'PA'] as const;
 const two = (n: number) => String(n).padStart(2, '0');
 const pick = <T>(from: readonly T[], n: number): T => {
   const found = from[n % from.length];
-  if (found === undefined) throw new Error('There is nothing to pick from.');
+  if (found === undefined) throw new Error('Cannot pick from an empty list.');
   return found;
 };
 
@@ -72,7 +72,7 @@ function* jobs(count: number): Generator<CommandInput> {
     };
 }
 
-/** 60 printers in three groups, 20 filaments of 15 spools each, 150 jobs of which none has begun. */
+/** 60 printers in three groups, 20 filaments with 15 spools each, and 150 queued jobs. */
 export function crowdedShop(): readonly CommandInput[] {
   return [...printers(60), ...filament(), ...jobs(150)];
 }

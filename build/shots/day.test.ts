@@ -7,7 +7,7 @@ import { sampleDay } from './day.ts';
 
 const events = sampleDay();
 
-it('is a day on which nothing that somebody does is refused', () => {
+it("contains no command that is refused", () => {
   const shop = new Tables();
   const refused = events.filter(({ command }, n) => {
     const { answer, changes } = apply(shop, CommandSchema.parse(command), metaOf(n + 1));
@@ -19,7 +19,7 @@ it('is a day on which nothing that somebody does is refused', () => {
   expect(states.toSorted()).toEqual(['plate', ...Array<string>(6).fill('prints'), 'ready']);
 });
 
-it('is told in the order of its hours', () => {
+it("is in chronological order", () => {
   const ago = events.map((event) => event.ago);
   expect(ago).toEqual(ago.toSorted((one, other) => other - one));
 });

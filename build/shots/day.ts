@@ -1,25 +1,24 @@
-/** Three days of a shop, as they would have been: the sample shop's records, each at the time at which somebody would have made it. */
+/** The sample shop's commands with realistic timestamps over three days. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { sampleShop } from '../../shared/domain/sample.ts';
 
 export type Event = Readonly<{
-  /** Before the moment at which the shop is looked at, in ms. */
+  /** Milliseconds before the screenshot is taken. */
   ago: number;
-  /** Who does it. */
   operator: string;
   command: CommandInput;
 }>;
 
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
-/** The shop is looked at on the third day at 14:36. Times are in hours from the first midnight on. */
+/** Screenshots are taken at 14:36 on the third day. Other times are hours since the first midnight. */
 export const LOOKED_AT_MINUTE = 14 * 60 + 36;
 const LOOKED_AT = 48 + LOOKED_AT_MINUTE / 60;
 const OPENS = 7.1;
 const CLOSES = 20;
 const PEOPLE = ['Ada', 'Ben', 'Mira'] as const;
 
-/** When each printer begins with the first of its jobs. */
+/** When each printer starts its first job. */
 const BEGINS: Readonly<Record<string, number>> = {
   'MK4S-1': 32.6,
   'MK4S-2': 32.1,
@@ -30,7 +29,7 @@ const BEGINS: Readonly<Record<string, number>> = {
   'Voron-24': 8.3,
   'K1-Max': 8.1,
 };
-/** When what runs now was started, what was printed today, and when what nobody wanted would have been. */
+/** Fixed start times of running, recently finished and cancelled jobs. */
 const STARTED: Readonly<Record<string, number>> = {
   'J-0018': 33,
   'J-0025': 43.9,
@@ -51,17 +50,17 @@ const ORDERED: Readonly<Record<string, Readonly<{ customer?: string; priority?: 
     'J-0052': { customer: 'Weather & Sons' },
   };
 
-/** Plastic goes through a nozzle at about 36 g an hour; told to five minutes. */
+/** Assumes 36 g per hour, rounded to five minutes. */
 const estimateOf = (weightMg: number) => Math.max(1, Math.round(weightMg / 1000 / 3)) * 300;
 
-/** The next time from then on at which somebody is there. */
+/** Returns the earliest time from `hour` at which the shop is open. */
 function attended(hour: number): number {
   const day = Math.floor(hour / 24) * 24;
   if (hour - day < OPENS) return day + OPENS;
   return hour - day > CLOSES ? day + 24 + OPENS : hour;
 }
 
-/** All events in their order; all are answered ok by an empty shop. */
+/** Returns all events in order. They all succeed on an empty shop. */
 export function sampleDay(): readonly Event[] {
   const free = new Map(Object.entries(BEGINS));
   const asked = new Map<string, number>();
@@ -102,7 +101,7 @@ export function sampleDay(): readonly Event[] {
     }));
 }
 
-/** What the sample shop has a job made with. */
+/** Looks up the printer that a sample job was created with. */
 function created(job: string): Readonly<{ printer: string }> {
   for (const command of sampleShop())
     if (command.type === 'job.create' && command.id === job) return { printer: command.printer ?? '' };

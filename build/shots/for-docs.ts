@@ -1,4 +1,4 @@
-/** The pictures of README and docs/: a shop on its third day, as people will see theirs. */
+/** Screenshots for the README and docs, showing a shop on its third day. */
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -12,7 +12,7 @@ import { startShopless, startShopOfDays } from './shop.ts';
 import type { RunningShop, ShopOfDays } from './shop.ts';
 
 type Picture = Readonly<{
-  /** Its name in docs/, and what is done there. */
+  /** The scene's name is also the file name. */
   scene: Scene;
   theme?: 'light' | 'dark';
   language?: Language;
@@ -36,11 +36,11 @@ const PICTURES: readonly Picture[] = [
 const CUT_OFF: Picture = { scene: { name: 'reading-only', stage: 'readingOnly', screen: 'shop' } };
 const SMALL = { width: 900, height: 460 };
 
-/** Days ahead, so that the clocks of the shop never show a day before its keys were made. */
+/** Shifts the clock forward so that the simulated history never predates the shop's certificates. */
 const AHEAD_DAYS = 4;
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 
-/** Makes them in that directory; answers what each is called and how large it is. */
+/** Saves the screenshots to `directory`. Returns the path and size of each. */
 export async function takeForDocs(browser: Browser, directory: string): Promise<readonly string[]> {
   const at = new Date();
   at.setDate(at.getDate() + AHEAD_DAYS);
@@ -74,7 +74,7 @@ async function opened(browser: Browser, { theme, language, size }: Picture): Pro
   return context.newPage();
 }
 
-/** A workstation of no shop that asks to be let into one, up to the six digits. */
+/** Captures a joining workstation at the six-digit comparison. */
 async function joining(page: Page, shop: ShopOfDays, path: string): Promise<string> {
   const newcomer: RunningShop = await startShopless();
   try {

@@ -1,4 +1,4 @@
-/** Every screen, dialog and state, in German: nothing on them is left in English but what the shop's people wrote. */
+/** Checks that no scene shows English in the German UI, apart from user data. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { sampleShop } from '../../shared/domain/sample.ts';
@@ -7,11 +7,11 @@ import { onStage } from './on-stage.ts';
 import { STAGES } from './play.ts';
 import { SCENES } from './scenes.ts';
 
-/** Words that no English sentence is long without, and that no German one has. */
+/** Common English words that do not occur in German. */
 const ENGLISH =
   /(?<![\p{L}\p{N}_'’-])(the|of|is|are|and|with|from|this|that|which|its|it|for|has|have|cannot|must|to|by|be|no|yes|nobody|workstations?|spools?|printers?)(?![\p{L}\p{N}_-])/iu;
 
-/** What can be read on the page, or is read out: a text each. */
+/** Collects all visible and screen-reader text on the page. */
 function texts(): string[] {
   const found: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -32,7 +32,7 @@ function texts(): string[] {
   return [document.title, ...found].map((text) => text.trim()).filter((text) => text !== '');
 }
 
-/** Every text that the stages' records have, the longest first. */
+/** Every string in the sample data, longest first. */
 function recordsTexts(): readonly string[] {
   const found = new Set<string>();
   const gather = (value: unknown): void => {
@@ -46,16 +46,16 @@ function recordsTexts(): readonly string[] {
 async function leftInEnglish(page: Page): Promise<readonly string[]> {
   const shown = await page.evaluate(texts);
   return shown.filter((text) => {
-    // Only where it looks English: there are many records.
+    // Stripping user data is slow, so do it only for text that looks English.
     if (!ENGLISH.test(text) || PLACES_IN_JSON.includes(text)) return false;
     return ENGLISH.test(OWN.reduce((rest, each) => rest.replaceAll(each, ''), text));
   });
 }
 
-/** Where in a file something stands is said as the file says it. */
+/** JSON paths are shown untranslated. */
 const PLACES_IN_JSON = ['spools'];
 
-/** What the shop's people wrote: their records, the files that scenes bring in, and what they search for. */
+/** User data: records, imported files and search terms. */
 const OWN = [
   ...recordsTexts(),
   'printers.csv',
@@ -64,10 +64,10 @@ const OWN = [
   'glow in the dark',
 ];
 
-describe.each(STAGES)('the stage %s', (stage) => {
+describe.each(STAGES)("stage %s", (stage) => {
   const play = onStage(stage, 'de');
 
-  it.each(SCENES.filter((scene) => scene.stage === stage))('$name speaks German', async (scene) => {
+  it.each(SCENES.filter((scene) => scene.stage === stage))("$name is fully translated into German", async (scene) => {
     expect(await leftInEnglish(await play(scene))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What moves in a page although its user asked for less motion: put into the page, and gives a list that is empty where
- * nothing does. Colours may fade, and what turns slowly to say that something goes on may turn.
+ * Lists elements that move despite prefers-reduced-motion. Colour fades and slow spinners are allowed. Runs
+ * in the page.
  */
 export function moving(): readonly string[] {
   const SLOW_MS = 4_000;

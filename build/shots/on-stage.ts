@@ -1,4 +1,4 @@
-/** What tests of scenes stand on: a stage's workstations, and a browser that looks at them. */
+/** Test fixture for scenes: a stage's workstations and a browser. */
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { beforeAll, onTestFinished } from 'vitest';
@@ -12,8 +12,8 @@ import type { RunningShop } from './shop.ts';
 const LOCALES = { en: 'en-GB', de: 'de-DE' } as const;
 
 /**
- * Sets the stage up before the tests around it, and takes it down after them.
- * @returns what plays a scene in a window of 1280 × 900 that has kept nothing, and is closed when the test ends
+ * Registers setup and teardown of `stage` for the enclosing suite.
+ * @returns a function that plays a scene in a clean 1280 × 900 page, which closes when the test ends
  */
 export function onStage(stage: Stage, language: keyof typeof LOCALES): (scene: Scene) => Promise<Page> {
   let shop: RunningShop;
@@ -41,9 +41,9 @@ export function onStage(stage: Stage, language: keyof typeof LOCALES): (scene: S
   };
 }
 
-/** Whatever pages of that one's origin have stored. */
+/** Clears all storage for the page's origin. */
 async function forgetAll(page: Page): Promise<void> {
-  // Its process has a copy of this one, which would hear of the rest too late.
+  // The renderer caches localStorage and would see the CDP clear too late.
   await page.evaluate(() => localStorage.clear());
   const session = await page.context().newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', {

@@ -1,4 +1,4 @@
-/** Sets a stage up and plays a scene on it, up to what is to be looked at. */
+/** Starts a stage and drives a scene to the state to be captured. */
 import type { Page } from 'playwright-core';
 import { sampleShop } from '../../shared/domain/sample.ts';
 import { crowdedShop } from './crowded.ts';
@@ -11,12 +11,11 @@ import { stagehand } from './stagehand.ts';
 export const STAGES: readonly Stage[] = ['busy', 'readingOnly', 'empty', 'crowded', 'shopless'];
 
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
-/** Something to read: a shop is not looked at in the second that it was filled. */
+/** Advances the page's clock so that elapsed times are not all zero. */
 const LATER_MS = (2 * 60 + 17) * 60_000;
-/** For whatever a scene waits for. */
 const PATIENCE_MS = 10_000;
 
-/** The workstations of a stage, with its records. Whoever sets it up stops it. */
+/** Starts and seeds a stage's workstations. The caller must stop them. */
 export async function setUp(stage: Stage): Promise<RunningShop> {
   if (stage === 'shopless') return startShopless();
   if (stage === 'empty') return startShop(NAMES, []);
@@ -26,10 +25,10 @@ export async function setUp(stage: Stage): Promise<RunningShop> {
   return shop;
 }
 
-/** Opens the console on a stage, speaking a language, and does what the scene does. */
+/** Opens the UI and runs the scene's actions. */
 export async function play(page: Page, shop: RunningShop, scene: Scene, say: Say): Promise<void> {
   page.setDefaultTimeout(PATIENCE_MS);
-  // What tsx wraps around functions that are sent into the page.
+  // tsx inserts `__name` calls into functions that are serialised into the page.
   await page.addInitScript('globalThis.__name = (target) => target');
   const ahead = shop.ahead();
   await page.clock.setFixedTime(Date.now() + (ahead === 0 ? LATER_MS : ahead));
@@ -40,7 +39,7 @@ export async function play(page: Page, shop: RunningShop, scene: Scene, say: Say
 }
 
 async function ready(page: Page, { stage, screen }: Scene, say: Say): Promise<void> {
-  // The wall has nothing around it.
+  // The wall display has no navigation shell.
   if (screen === 'wall') await page.getByRole('article').first().waitFor();
   else if (stage === 'readingOnly') await page.getByRole('region', { name: say('Notice') }).waitFor();
   else if (stage === 'shopless') await page.getByRole('heading', { name: say('Join your shop') }).waitFor();

@@ -1,12 +1,12 @@
-/** Finds what the screens say in another language, so that scenes can be played by their English words. */
+/** Translates English UI text so that scenes written in English run in any language. */
 import { CATALOGUE } from '../../shared/words/catalogue.ts';
 import type { Language } from '../../shared/words/language.ts';
 
 type Texts = { readonly [key: string]: string | Texts };
 
 /**
- * A text as the other language has it; as a pattern, where that has several for one in English. A text that the catalogue
- * does not have is what it is.
+ * Returns the translation, or a pattern if there are several. Text not in the catalogue is returned
+ * unchanged.
  */
 export type Say = (english: string) => string | RegExp;
 
@@ -23,7 +23,7 @@ const SPECIAL = /[.*+?^$()|[\]\\]/g;
 const asPattern = (text: string) =>
   new RegExp(`^${text.replace(SPECIAL, '\\$&').replace(PLACE, '(?<$1>.+?)')}$`, 's');
 
-/** `say('More for MK4S-1')` is `Mehr für MK4S-1`: what is filled in comes over as it is. */
+/** Interpolated values are preserved: `More for MK4S-1` becomes `Mehr für MK4S-1`. */
 export function sayIn(language: Language): Say {
   if (language === 'en') return (english) => english;
   const known = [...pairs(CATALOGUE.en, CATALOGUE[language])].map(([text, said]) => ({ text, said }));
@@ -38,7 +38,7 @@ type Pair = Readonly<{ text: string; said: string }>;
 
 function translated({ text, said }: Pair, english: string): readonly string[] {
   if (!text.includes('{{')) return text === english ? [said] : [];
-  // A text that is all place would fit anything.
+  // A text made only of placeholders would match anything.
   if (text.replace(PLACE, '').trim().length < 3 || repeats(text)) return [];
   const filled = asPattern(text).exec(english)?.groups;
   return filled ? [said.replace(PLACE, (_, name: string) => filled[name] ?? '')] : [];

@@ -1,4 +1,4 @@
-/** Every screen, dialog and state of the console that somebody should have looked at. */
+/** Every screen, dialog and UI state that is captured and checked. */
 import { DIALOGS } from './scenes/dialogs.ts';
 import { FORMS } from './scenes/forms.ts';
 import { IMPORTS } from './scenes/imports.ts';

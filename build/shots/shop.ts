@@ -1,4 +1,4 @@
-/** Real workstations for pictures: built entries in processes of their own, on free ports, in a temporary folder. */
+/** Runs real workstation processes for screenshots, on free ports in a temporary directory. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,25 +15,25 @@ import type { Event } from './day.ts';
 
 const ENTRY = fileURLToPath(new URL('../../dist/node/headless.js', import.meta.url));
 const AHEAD = new URL('ahead.mjs', import.meta.url).href;
-/** Three begin at once, perhaps on a machine that has other work. */
+/** Three processes start at once, possibly on a busy machine. */
 const PATIENCE_MS = 60_000;
 
 export type RunningShop = Readonly<{
-  /** Consoles, in the order of the names. */
+  /** Web UI URLs, in the order of the names. */
   urls: readonly string[];
-  /** By so many ms their clocks are ahead. */
+  /** Offset of the workstations' clocks, in ms. */
   ahead: () => number;
-  /** Stops workstation `number` (from 0), at once. */
+  /** Kills workstation `number` (zero-based). */
   kill: (number: number) => Promise<void>;
-  /** Stops everything and removes its records. */
+  /** Stops all workstations and deletes their data. */
   stop: () => Promise<void>;
 }>;
 
-/** Where other workstations reach one. */
+/** The first workstation's peer port. */
 type LinkPort = Readonly<{ linkPort: number }>;
 export type ShopOfDays = RunningShop & LinkPort;
 
-/** Starts a shop of these workstations and carries the commands out in it. */
+/** Starts a shop and runs `commands` in it. */
 export async function startShop(
   names: readonly string[],
   commands: readonly CommandInput[],
@@ -44,9 +44,8 @@ export async function startShop(
 }
 
 /**
- * Starts a shop whose clocks can be turned, and that lives through the events: each is done when the clocks are as long
- * before `at` as it says. At the end they show `at`.
- * @param at milliseconds since 1970, later than today by more than the events go back
+ * Starts a shop and replays `events`, setting the clocks to each event's time and finally to `at`.
+ * @param at Unix time in ms; must be far enough ahead that no event is in the past
  */
 export async function startShopOfDays(
   names: readonly string[],
@@ -97,7 +96,7 @@ export async function startShopOfDays(
   };
 }
 
-/** Starts one workstation that belongs to no shop. */
+/** Starts a workstation that has not joined a shop. */
 export async function startShopless(): Promise<RunningShop> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
   const [http, link] = await freePorts(2);
@@ -122,7 +121,7 @@ function start(args: readonly string[], http: number | undefined, link: number |
   });
 }
 
-/** Resolves once the clock of a workstation that runs is ahead by so many ms. */
+/** Sets a running workstation's clock offset and waits for its acknowledgement. */
 async function turned(child: ChildProcess, ms: number): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
   const said = once(child, 'message');
@@ -137,7 +136,7 @@ async function end(child: ChildProcess | undefined): Promise<void> {
   await exited;
 }
 
-/** Resolves once a server answers there; its process has no other way to say so. */
+/** Polls until the server responds. */
 async function answering(url: string): Promise<void> {
   for (const deadline = performance.now() + PATIENCE_MS; ;) {
     try {

@@ -1,11 +1,11 @@
-/** What a scene is played with: hands that find things by their English names, whatever language the page speaks. */
+/** Page helpers for scenes. They locate elements by English label in any UI language. */
 import type { Locator, Page } from 'playwright-core';
 import type { Say } from './say.ts';
 
-/** Pictures are for eyes: what fades in has to have arrived. */
+/** Lets fade-ins finish. */
 export const SETTLE_MS = 400;
 
-/** Waits until what fades in is there: only then its contrast counts. What turns without end may turn. */
+/** Waits for all finite animations, since contrast is only meaningful after a fade-in. */
 export const untilStill = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     const ending = document
@@ -17,15 +17,15 @@ export const untilStill = (page: Page): Promise<void> =>
 export type Stagehand = Readonly<{
   page: Page;
   say: Say;
-  /** The first button of that name; in the open dialog, where there is one. */
+  /** The first button with this name, inside the open dialog if there is one. */
   button: (name: string) => Locator;
   press: (name: string) => Promise<void>;
-  /** Chooses an item of a record's menu. */
+  /** Clicks an item in a record's menu. */
   menu: (of: string, item: string) => Promise<void>;
   item: (name: string) => Locator;
   field: (label: string) => Locator;
   dialog: () => Locator;
-  /** Waits until something is there. */
+  /** Waits until the selector is visible. */
   see: (selector: string) => Promise<void>;
 }>;
 

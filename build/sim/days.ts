@@ -1,4 +1,4 @@
-/** `npm run sim:days`: a shop from day to day, for some seeds, as a table. */
+/** `npm run sim:days`: simulates a shop over many days and prints one table row per seed. */
 import { type DaysResult, runDays } from '../../electron/membership/testing/days/run.ts';
 import { defaultRules } from '../../electron/membership/policy/types.ts';
 import { parseSimDays, type SimDaysOptions } from './days-options.ts';

@@ -5,14 +5,14 @@ import { runShop } from '../../electron/testing/simulation/run.ts';
 
 export type LevelName = 'core' | 'shop';
 
-/** What there was of each kind. */
+/** Event counts by kind. */
 export type Figures = Readonly<Record<string, number>>;
 
 export type Level = Readonly<{
-  /** How many seeds, and of how many steps, unless somebody says otherwise. */
+  /** Default number of seeds, and of steps per seed. */
   seeds: number;
   steps: number;
-  /** Rejects with the first thing that is wrong. */
+  /** Rejects with the first violation. */
   run: (seed: number, options: RunOptions) => Promise<Figures>;
 }>;
 
@@ -24,7 +24,7 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
     steps: 2_000,
     run: async (seed, options) => {
       const { leaders, committed, reads, changes } = await Promise.resolve(runSeed(seed, options));
-      return { leaders, 'entries committed': committed, reads, 'changes of who takes part': changes };
+      return { leaders, 'entries committed': committed, reads, 'membership changes': changes };
     },
   },
   shop: {
@@ -43,15 +43,15 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
         messages,
         writes: counts.writes,
         reads: counts.reads,
-        'writes without an answer': counts.unknown,
-        'writes tried again': counts.retried,
+        'unanswered writes': counts.unknown,
+        'retried writes': counts.retried,
         ...Object.fromEntries(faults),
       };
     },
   },
 };
 
-/** Kind by kind, in the order in which they came up. */
+/** Sums the counts by kind, in order of first appearance. */
 export function sum(all: readonly Figures[]): Figures {
   const total: Record<string, number> = {};
   for (const figures of all)

@@ -1,15 +1,15 @@
-/** `npm run sim`: runs seeds of the simulators, and tells a failure so that it can be had again. */
+/** `npm run sim`: runs the simulators and prints how to reproduce any failure. */
 import type { RunOptions } from '../../electron/raft/testing/run-options.ts';
 import { type Figures, figuresLine, type Level, type LevelName, LEVELS, sum } from './levels.ts';
 import { parseSim, type SimOptions } from './options.ts';
 import { shrink } from './shrink.ts';
 
-/** What is shown of a run that failed. */
+/** Trace lines printed for a failed run. */
 const LINES = 30;
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
-/** What is wrong with a run; null: nothing. */
+/** Returns the run's error message, or null if it passes. */
 async function failureOf({ run }: Level, seed: number, options: RunOptions): Promise<string | null> {
   try {
     await run(seed, options);
@@ -40,7 +40,7 @@ async function tell(name: LevelName, seed: number, steps: number, options: SimOp
   print(`To reproduce: npm run sim -- ${flags.join(' ')}`);
 }
 
-/** @returns whether nothing was wrong */
+/** @returns whether every seed passed */
 async function runLevel(name: LevelName, options: SimOptions): Promise<boolean> {
   const level = LEVELS[name];
   const { seed: from, seeds = level.seeds, steps = level.steps, nodes } = options;

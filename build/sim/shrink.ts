@@ -1,11 +1,9 @@
-/** A shorter run that fails too. */
+/** Minimises a failing run. */
 
 /**
- * The fewest steps of `count` that were found to fail, by leaving out ever smaller parts (Zeller and Hildebrandt's
- * delta debugging, TSE 2002).
- *
- * @param fails whether a run without these steps fails
- * @returns the steps that are left out
+ * Finds a small failing subset of `count` steps by delta debugging (Zeller and Hildebrandt, TSE 2002).
+ * @param fails whether the run still fails with these steps skipped
+ * @returns the steps to skip
  */
 export async function shrink(
   count: number,

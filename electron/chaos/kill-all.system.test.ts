@@ -1,4 +1,4 @@
-/** All workstations at once: killed, which leaves what the kernel holds, or without power, which does not. */
+/** Stops all workstations at once: by a kill (the page cache survives) or by a power loss (it does not). */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ const ROUNDS = rounds(2);
 const RECORDER = new URL('../testing/unsynced.mjs', import.meta.url).href;
 
 it(
-  'all workstations are killed: each starts again and nothing acknowledged is missing',
+  "loses no acknowledged write when all workstations are killed",
   { timeout: timeFor(ROUNDS) },
   async () => {
     const { shop, load, disturb, conclude } = await openScene();
@@ -24,7 +24,7 @@ it(
 );
 
 it(
-  'all workstations lose their power, and with it whatever was not synced: the same holds',
+  "loses no acknowledged write when a power loss discards unsynced data on all workstations",
   { timeout: timeFor(ROUNDS) },
   async () => {
     const journals = await mkdtemp(join(tmpdir(), 'printraft-journals-'));
@@ -47,10 +47,10 @@ it(
       });
     }
     expect(await conclude()).toEqual([]);
-    // The knife was sharp: it found something to take away.
+    // Proves that the simulated power loss did discard data.
     expect(cuts).toBeGreaterThan(0);
     console.info(
-      `power lost ${ROUNDS} times, ${cuts} files cut or taken back: ` +
+      `power lost ${ROUNDS} times, ${cuts} files truncated or reverted: ` +
         `${load.history.acknowledged} writes acknowledged, none missing`,
     );
   },

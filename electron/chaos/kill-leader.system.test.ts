@@ -1,4 +1,4 @@
-/** The workstation that leads is killed under load, again and again. */
+/** Repeatedly kills the leader under load. */
 import { expect, it } from 'vitest';
 import { median, ms, worst } from '../testing/figures.ts';
 import { rounds, timeFor } from './testing/rounds.ts';
@@ -7,7 +7,7 @@ import { openScene } from './testing/scene.ts';
 const ROUNDS = rounds(3);
 
 it(
-  'writing goes on within two seconds of a leader that is killed, and nothing is lost, doubled or unread',
+  "resumes writes within two seconds of a leader kill, with no lost writes, duplicates or stale reads",
   { timeout: timeFor(ROUNDS) },
   async () => {
     const { shop, load, disturb, conclude } = await openScene();

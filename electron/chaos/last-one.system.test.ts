@@ -1,4 +1,7 @@
-/** One workstation of three may fail; with two gone the last one says so, and shows what it knows. */
+/**
+ * A shop of three tolerates one failure. After two, the survivor reports the lost quorum and serves local
+ * reads.
+ */
 import { expect, it, onTestFinished } from 'vitest';
 import { Client } from '../testing/load/client.ts';
 import { idsOf } from '../testing/load/reader.ts';
@@ -6,7 +9,7 @@ import { printer } from '../testing/load/wishes.ts';
 import { startShop } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
 
-it('one may fail; the last of three takes no write, says why, shows what it has, and recovers', async () => {
+it("tolerates one failure, rejects writes but serves local reads after two, and recovers", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
   const leader = await shop.untilLed();
@@ -28,15 +31,15 @@ it('one may fail; the last of three takes no write, says why, shows what it has,
   expect(shows(await list())).toEqual(['before', 'one-gone']);
 
   await shop.kill(second);
-  // Until then it may lead, and take a write of which nobody knows what comes.
-  await until('the last one to know', async () => (await shop.leader()) === null);
+  // Until it steps down it may accept a write, whose outcome would be unknown.
+  await until('the survivor to detect the lost quorum', async () => (await shop.leader()) === null);
   const refused = await write('two-gone');
   expect(refused).toMatchObject({ status: 503, body: { success: false } });
   expect(JSON.stringify(refused)).toMatch(/majority|other workstations/);
   expect(await list()).toMatchObject({ status: 503, body: { success: false } });
   const begun = performance.now();
   expect(shows(await list('?consistency=local'))).toEqual(['before', 'one-gone']);
-  // Whoever asks the others waits for 2 s.
+  // A read that contacted the peers would wait for 2 s.
   expect(performance.now() - begun).toBeLessThan(1_900);
 
   await shop.start(second);
@@ -47,7 +50,7 @@ it('one may fail; the last of three takes no write, says why, shows what it has,
     const other = new Client(shop.url(number));
     const reply = await other.call({ method: 'GET', path: '/api/v1/printers' });
     other.close();
-    // What was refused for want of a majority is not made later either.
+    // A write rejected for lack of a quorum is never applied later.
     expect(shows(reply)).toEqual(['before', 'one-gone', 'back']);
   }
 });

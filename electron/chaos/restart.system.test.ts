@@ -1,4 +1,4 @@
-/** A workstation that starts again shows what it knew, even while nobody else is there. */
+/** A restarted workstation serves its previous state, even with no peers running. */
 import { expect, it, onTestFinished } from 'vitest';
 import { Client } from '../testing/load/client.ts';
 import { startLoad } from '../testing/load/load.ts';
@@ -7,10 +7,10 @@ import { printer } from '../testing/load/wishes.ts';
 import { startShop } from '../testing/shop-processes.ts';
 
 const WRITES = 2_000;
-/** What was being committed in the last moment is not known to be for certain while a workstation is alone. */
+/** Without peers, a node cannot confirm that its most recent entries were committed. */
 const LAST_MOMENT = 200;
 
-it('answers only when it has its records back: its first list is not a part of what it showed before', async () => {
+it("serves requests only after replaying its log", async () => {
   const shop = await startShop();
   onTestFinished(() => shop.stopAll());
   const load = await startLoad({

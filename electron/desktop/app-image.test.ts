@@ -6,7 +6,7 @@ import { appImageOf } from './app-image.ts';
 
 const APPIMAGE = '/home/ada/PrintRaft.AppImage';
 
-it('a program that lies in the folder of an AppImage came in it, also where a link leads there', async () => {
+it("detects an executable inside the AppImage mount, even through a symlink", async () => {
   const place = await realpath(await emptyPlace());
   const APPDIR = join(place, 'mounted');
   await mkdir(APPDIR);
@@ -16,7 +16,7 @@ it('a program that lies in the folder of an AppImage came in it, also where a li
   expect(appImageOf({ APPIMAGE, APPDIR: join(place, 'tmp', 'mounted') }, program)).toBe(APPIMAGE);
 });
 
-it('one that another AppImage has started did not, whether that still runs or not', async () => {
+it("ignores variables inherited from another AppImage, mounted or not", async () => {
   const APPDIR = await emptyPlace();
   expect(appImageOf({ APPIMAGE, APPDIR }, '/opt/PrintRaft/printraft')).toBeNull();
   expect(appImageOf({ APPIMAGE, APPDIR }, `${APPDIR}-2/printraft`)).toBeNull();

@@ -1,11 +1,14 @@
-/** The file that this program came in, where that is an AppImage: the program itself lies in a folder that is gone with it. */
+/**
+ * Finds the AppImage the app runs from. The executable itself is in a temporary mount that disappears on
+ * exit.
+ */
 import { realpathSync } from 'node:fs';
 import { sep } from 'node:path';
 
 /**
- * @param env an AppImage names itself and its folder there, also to every other program that is started from it
- * @param program the path of this one
- * @returns the AppImage, or null where the program lies in none
+ * @param env an AppImage sets these variables, but any program it starts inherits them
+ * @param program path of this executable
+ * @returns the path of the AppImage, or null if the executable is not inside one
  */
 export function appImageOf(
   { APPIMAGE, APPDIR }: Readonly<Record<string, string | undefined>>,
@@ -13,10 +16,10 @@ export function appImageOf(
 ): string | null {
   if (APPIMAGE === undefined || APPDIR === undefined) return null;
   try {
-    // The folder for temporary files, in which it lies, may be a link.
+    // The temp directory that contains the mount may be a symlink.
     return program.startsWith(realpathSync(APPDIR) + sep) ? APPIMAGE : null;
   } catch {
-    // It is gone: another program's.
+    // The mount is gone, so it belonged to another program.
     return null;
   }
 }

@@ -1,7 +1,4 @@
-/**
- * The app: a window, a tray, and the workstation that they look at, which runs in this very process.
- * `docs/architecture.md`, *On the desk*, tells how the parts belong together.
- */
+/** The desktop app: a window, a tray icon and the workstation, which runs in the main process. */
 import { join } from 'node:path';
 import { app, Menu, powerMonitor, session } from 'electron';
 import type { PageActionId } from '../../shared/contract/actions.ts';
@@ -34,7 +31,7 @@ import { type ServedPage, servePage } from './viewers.ts';
 import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
 
-/** A started workstation, whatever it took to start it. */
+/** A running workstation. */
 export type DeskNode = Sleeper &
   Readonly<{
     workstation: Workstation;
@@ -47,42 +44,42 @@ export type DesktopOptions = Readonly<{
   /** Parent of the `desktop` folder with Electron's profile and the settings. Normally the data directory. */
   profileRoot: string;
   build: string;
-  /** The built console. */
+  /** Directory of the built UI. */
   console: string;
   preload: string;
   /** The built `scheme.ts`. */
   early: string;
-  /** The folder of drawn icons. */
+  /** Directory of the generated icons. */
   icons: string;
-  /** Opened at login: only the tray shows. */
+  /** Starts with only the tray icon, as at login. */
   hidden: boolean;
   /**
-   * Starts the workstation; may be called again after it rejected or was `fatal`.
-   * @param startsOver what it was is put aside first, and it belongs to no shop
+   * Starts the workstation. May be called again after a rejection or a call to `fatal`.
+   * @param startsOver archive the existing data first and start without a shop
    */
   start: (fatal: (cause: unknown) => void, startsOver: boolean) => Promise<DeskNode>;
   log: Logger;
-  /** Where that is kept. */
+  /** The file that `log` writes to. */
   logs: LogFile;
-  /** Arguments with which a start at login begins, beside that it is hidden. */
+  /** Arguments for starting at login, in addition to `--hidden`. */
   loginArgs: readonly string[];
-  /** Called once the app can do these: end, and load the page's files anew. */
+  /** Receives functions to quit the app and reload the UI files, once they are available. */
   steer: (steering: Readonly<{ quit: () => void; reload: () => void }>) => void;
-  /** Called once the workstation runs and the window shows it, or says why it does not. */
+  /** Called once the window shows either the running workstation or a startup error. */
   ready: () => void;
 }>;
 
-/** What is in the way, in whatever language is asked for. */
+/** Describes a startup error in the given language. */
 type Telling = (words: Words) => InTheWay;
 
 const NOTHING_IN_THE_WAY: InTheWay = { sentence: '', help: '' };
 
-/** Links that macOS hands over, maybe before there is a window to show them in. */
+/** Deep links from macOS, which can arrive before the window exists. */
 type Handed = { readonly early: string[]; open: (link: string) => void };
 
 /**
- * Runs the app until it is quit. Must be called before Electron is ready.
- * @returns ends it at once, whatever state it is in, with that exit code
+ * Runs the app until it quits. Must be called before Electron is ready.
+ * @returns a function that exits immediately with the given code, in any state
  */
 export function runDesktop(options: DesktopOptions): (code: number) => void {
   const ending: Ending = { begun: false };
@@ -98,12 +95,12 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
   }
   app.setName('PrintRaft');
   app.setPath('userData', profileIn(options.profileRoot));
-  // The app's pages load nothing from any network; with this they could not find it either.
+  // Defence in depth: the pages never use the network, so disable name resolution.
   app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');
   app.commandLine.appendSwitch('disable-background-networking');
-  // The main thread waits for that cache, and so would the workstation, where the disk hangs.
+  // The main thread blocks on this cache, which would stall the workstation if the disk hangs.
   app.commandLine.appendSwitch('disable-gpu-shader-disk-cache');
-  // Date fields by the language of the page, which is the one that was chosen, and not by the system's.
+  // Format date inputs in the page's language instead of the system's.
   app.commandLine.appendSwitch('enable-blink-features', 'LangAttributeAwareFormControlUI');
   if (!app.requestSingleInstanceLock()) {
     options.log.info('PrintRaft is already running; showing its window.');
@@ -132,7 +129,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
   const speaker = createSpeaker(settings, () => app.getPreferredSystemLanguages());
   const breach = createBreaches(log);
   let assets = await listAssets(options.console);
-  /** What is in the way, as each language says it; null: nothing. */
+  /** The current startup error, if any. */
   let trouble: Telling | null = null;
   let running: Promise<DeskNode> | null = null;
   let workstation: Workstation | null = null;
@@ -162,7 +159,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
   );
 
   let page: ServedPage | null = null;
-  /** Where the page is to go once there is one. */
+  /** Route to open once the UI is being served. */
   let address: string | null = null;
   const openDesk = (hidden: boolean): AppWindow =>
     openWindow({
@@ -174,14 +171,14 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
       log,
       chose: (way) => {
         if (way === 'quit') app.quit();
-        // A page can ask for what it was not offered.
+        // A compromised page could request an action that was not offered.
         else start(way === 'startOver' && trouble?.(ENGLISH).mayStartOver === true);
       },
       gaveUp: () => fail(({ t }) => ({ sentence: t('desktop.trouble.window'), help: '' })),
       isQuitting: () => ending.begun,
       lost: () => {
         breach('closed its window');
-        // As if it had been closed by hand: gone to the tray.
+        // Stay in the tray, as if the user had closed the window.
         desk = openDesk(true);
         show();
       },
@@ -195,7 +192,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
     log,
   });
   let shown = Promise.resolve();
-  /** Loads what there is to show, and serves the console's page. */
+  /** Loads the error page, or loads the UI and connects it over IPC. */
   const show = () => {
     page?.end();
     page = null;
@@ -211,7 +208,7 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
       log,
       breach,
       flood: () => {
-        // Not as a breach: those are counted only, once a page has done many.
+        // Logged directly, because violation reports are rate-limited.
         log.error('The renderer exceeded its IPC limit; terminating it.');
         desk.punish();
       },
@@ -270,12 +267,12 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
       },
     );
   };
-  /** Resolves when nothing of it runs any more. */
+  /** Resolves once the workstation has fully stopped. */
   const stopNode = async () => {
     const stopping = running;
     running = null;
     workstation = null;
-    // A workstation that did not start has nothing to stop, and one that could not go on has said why.
+    // A failed start leaves nothing to stop, and a fatal error has already been reported.
     await stopping?.then((node) => node.stop()).catch(() => undefined);
   };
 
@@ -288,13 +285,13 @@ async function open(options: DesktopOptions, ending: Ending, handed: Handed): Pr
   for (const link of handed.early) links.open(link);
   handed.open = links.open;
   app.on('second-instance', (_event, argv) => {
-    // One that is started at login again wants no window either.
+    // A second instance started at login should not open the window.
     if (!links.take(argv) && !argv.includes(HIDDEN)) desk.show();
   });
   app.on('activate', () => desk.show());
   followQuit(ending, {
     closeWindow: () => {
-      // What the page keeps (drafts, what waits for its answer) is written a while later otherwise.
+      // Chromium writes local storage (drafts, pending commands) lazily.
       session.defaultSession.flushStorageData();
       return desk.end();
     },

@@ -1,4 +1,4 @@
-/** The system's own dialog for where a file goes. */
+/** The native save dialog. */
 import { extname, join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
 import type { Words } from '../../shared/words/words.ts';
@@ -6,7 +6,7 @@ import type { Words } from '../../shared/words/words.ts';
 const KINDS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
 const isKind = (kind: string): kind is keyof typeof KINDS => Object.hasOwn(KINDS, kind);
 
-/** Resolves with the chosen place; null where the dialog was cancelled. */
+/** Resolves with the chosen path, or null if the dialog was cancelled. */
 export async function askForPlace(
   { t }: Words,
   window: BrowserWindow,

@@ -1,4 +1,4 @@
-/** The built console's files by the path that a page asks for. */
+/** Indexes the built UI files by URL path. */
 import { readdir } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 
@@ -15,9 +15,8 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Everything under a directory, listed once: what is not on the list is not there, however a path is
- * spelled, so no request can leave the directory.
- * @returns assets by URL path, `/index.html` and the like
+ * Lists a directory recursively. Only listed files are served, which rules out path traversal.
+ * @returns assets by URL path, such as `/index.html`
  */
 export async function listAssets(directory: string): Promise<ReadonlyMap<string, Asset>> {
   const assets = new Map<string, Asset>();

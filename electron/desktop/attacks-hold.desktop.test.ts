@@ -1,4 +1,4 @@
-/** A page in somebody else's hands asks for more than it has, or tries to hold the app. */
+/** A compromised renderer requests permissions or tries to block the app. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runApp } from '../testing/app-process.ts';
@@ -7,7 +7,7 @@ import { startVictim } from './testing/attacker.ts';
 import type { Victim } from './testing/attacker.ts';
 import { inMain, isShown } from './testing/main-process.ts';
 
-/** For an answer that has to come, on a machine that has much else to do. */
+/** Generous enough for a heavily loaded machine. */
 const PATIENCE_MS = 20_000;
 const CONTENTS = `require('electron').BrowserWindow.getAllWindows()[0].webContents`;
 
@@ -21,7 +21,7 @@ afterAll(() => victim.stop());
 const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
 const windows = () => inMain(victim.app, `require('electron').BrowserWindow.getAllWindows().length`);
 
-describe('nothing is granted', () => {
+describe("permissions", () => {
   const refused = `{ name: 'NotAllowedError' }`;
 
   it.each([
@@ -36,7 +36,7 @@ describe('nothing is granted', () => {
     ],
     ['clipboard-read', `navigator.clipboard.readText()`],
     ['midiSysex', `navigator.requestMIDIAccess({ sysex: true })`],
-  ])('of what is asked for: %s', async (permission, expression) => {
+  ])("denies a request for %s", async (permission, expression) => {
     expect(await evaluate(outcomeOf(expression, PATIENCE_MS))).toMatch(/^(NotAllowedError|SecurityError)$/);
     await victim.tells(`asked for the permission "${permission}"`);
   });
@@ -52,20 +52,20 @@ describe('nothing is granted', () => {
       'an input device',
       `navigator.hid.requestDevice({ filters: [] }).then(([first]) => first ?? Promise.reject({ name: 'NotFoundError' }))`,
     ],
-  ])('of %s', async (_what, expression) => {
+  ])("denies access to %s", async (_what, expression) => {
     expect(await evaluate(outcomeOf(expression))).not.toBe('granted');
     expect(await evaluate('document.fullscreenElement ?? document.pointerLockElement')).toBeNull();
     await victim.serves();
   });
 
-  it('of what is only looked up', async () => {
+  it("reports every queried permission as denied", async () => {
     const states =
       await evaluate(`Promise.all(['geolocation', 'notifications', 'camera', 'microphone', 'clipboard-read', 'midi']
       .map(async (name) => (await navigator.permissions.query({ name })).state))`);
     expect(new Set(states as string[])).toEqual(new Set(['denied']));
   });
 
-  it('of a download', async () => {
+  it("blocks downloads", async () => {
     await evaluate(
       `Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['x'])), download: 'x.sh' }).click()`,
     );
@@ -73,7 +73,7 @@ describe('nothing is granted', () => {
   });
 });
 
-/** An expression for the name of the error, or `granted`; `nothing` where there is no answer. */
+/** Builds an expression that yields the error name, `granted`, or `nothing` on timeout. */
 function outcomeOf(asking: string, withinMs = 1_000): string {
   return `Promise.race([
     Promise.resolve().then(() => ${asking}).then(() => 'granted', (cause) => cause.name),
@@ -81,13 +81,13 @@ function outcomeOf(asking: string, withinMs = 1_000): string {
   ])`;
 }
 
-describe('a frame', () => {
+describe("iframes", () => {
   it.each([
     ['nothing', `{}`],
     ['text', `{ srcdoc: '<p>x' }`],
-    ['the console', `{ src: 'app://printraft/index.html' }`],
-    ['a data address', `{ src: 'data:text/html,x' }`],
-  ])('that shows %s has no bridge', async (_what, fields) => {
+    ['the UI', `{ src: 'app://printraft/index.html' }`],
+    ['a data URL', `{ src: 'data:text/html,x' }`],
+  ])("exposes no bridge to an iframe showing %s", async (_what, fields) => {
     await evaluate(`new Promise((done) => {
       const frame = Object.assign(document.createElement('iframe'), ${fields});
       frame.onload = done;
@@ -103,9 +103,9 @@ describe('a frame', () => {
   });
 });
 
-describe('the page holds nobody', () => {
-  it.each(['alert(1)', 'confirm(1)'])('by %s, which returns at once', async (expression) => {
-    // Without DevTools: whoever is connected to them is asked instead of the user.
+describe("attempts to block the app", () => {
+  it.each(['alert(1)', 'confirm(1)'])("returns from %s immediately", async (expression) => {
+    // Bypass DevTools, whose client would receive the dialog instead of the user.
     const returned = await inMain(
       victim.app,
       `Promise.race([
@@ -116,7 +116,7 @@ describe('the page holds nobody', () => {
     expect(returned).toBe('returned');
   });
 
-  it('by closing its window: the app goes on in the tray, and Show opens one that works', async () => {
+  it("stays in the tray when the page closes its window, and can show a working one again", async () => {
     await evaluate(`setTimeout(() => close())`);
     await victim.tells('closed its window');
     await until('there is a window again', async () => (await windows()) === 1);
@@ -129,7 +129,7 @@ describe('the page holds nobody', () => {
     await (await victim.console()).getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
 
-  it('by hanging, with an unload that asks to stay: the app quits within 3 s', async () => {
+  it("quits within 3 s even if the page hangs and prevents unload", async () => {
     const page = await victim.console();
     await page.evaluate(`addEventListener('beforeunload', (event) => event.preventDefault())`);
     await page.evaluate(`setTimeout(() => { for (;;); })`);

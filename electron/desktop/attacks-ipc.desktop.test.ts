@@ -1,6 +1,6 @@
 /**
- * Messages that no page of ours sends. A page whose whole process is in somebody else's hands is not held
- * by the bridge: here it gets a second preload, which sends whatever it likes on any channel.
+ * Malicious IPC messages. A fully compromised renderer can bypass the bridge, so these tests add a second
+ * preload script that sends anything on any channel.
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,12 +21,12 @@ const IS_THERE = `!${WINDOW}.webContents.isCrashed() && !${WINDOW}.webContents.i
 
 let victim: Victim;
 
-/** Breaches are told so often per minute, and crashes forgiven so often: each test has an app of its own. */
+/** Each test gets its own app, because violation logs and crash reloads are limited per minute. */
 beforeEach(async () => {
   victim = await startVictim();
   const file = join(victim.directory, 'raw.cjs');
   await writeFile(file, RAW);
-  // Electron before 35 has another name for it.
+  // The API has a different name before Electron 35.
   await inMain(
     victim.app,
     `${SESSION}.registerPreloadScript
@@ -39,8 +39,8 @@ afterEach(() => victim.stop());
 
 const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
 
-describe('a message', () => {
-  it('of a wrong shape is refused, told and changes nothing', async () => {
+describe("IPC messages", () => {
+  it("rejects and logs invalid payloads without side effects", async () => {
     const long = `'x'.repeat(64 * 1024 + 1)`;
     const wrong = [
       [`viewer:send`, ''],
@@ -65,7 +65,7 @@ describe('a message', () => {
     await victim.console();
   });
 
-  it('whose text is nonsense is answered, deep or poisoned as it may be', async () => {
+  it("returns errors for malformed, deeply nested or prototype-polluting JSON", async () => {
     const answers = await evaluate(`new Promise((done) => {
       const texts = [
         'no json', '[' .repeat(60_000), '{"a":'.repeat(10_000) + '1' + '}'.repeat(10_000),
@@ -81,7 +81,7 @@ describe('a message', () => {
     await victim.serves();
   });
 
-  it('of a session that is over, or never was, is heard by nobody', async () => {
+  it("ignores messages for closed or unknown sessions", async () => {
     const heard = await evaluate(`new Promise((done) => {
       let old = 0;
       raw.send('viewer:open', 'old');
@@ -92,7 +92,7 @@ describe('a message', () => {
       printraft.listen((text) => {
         if (!text.includes('"error"')) return;
         errors += 1;
-        // The others would have been answered before.
+        // Any replies to the earlier messages would have arrived first.
         setTimeout(() => done(errors), 500);
       });
       printraft.send('no json');
@@ -103,8 +103,8 @@ describe('a message', () => {
   });
 });
 
-describe('a sender', () => {
-  it('that is the app’s own window, but not at the console, is a stranger', async () => {
+describe("IPC senders", () => {
+  it("rejects the app window when it is not showing the UI", async () => {
     await inMain(
       victim.app,
       `(() => {
@@ -116,7 +116,7 @@ describe('a sender', () => {
     await victim.tells('sent viewer:open from an untrusted frame');
   });
 
-  it('that is a frame at the console’s address, but not the main one, is a stranger', async () => {
+  it("rejects a subframe even at the UI URL", async () => {
     await inMain(
       victim.app,
       `(() => {
@@ -130,7 +130,7 @@ describe('a sender', () => {
     await victim.tells('sent viewer:open from an untrusted frame');
   });
 
-  it('that is another window with the app’s preload gets no answer', async () => {
+  it("ignores another window that uses the same preload script", async () => {
     const heard = await inMain(
       victim.app,
       `(async () => {
@@ -153,18 +153,18 @@ describe('a sender', () => {
   });
 });
 
-describe('a flood', () => {
+describe("IPC floods", () => {
   it.each([
     ['texts', `'viewer:send', 's', '{}'`],
     ['long texts', `'viewer:send', 's', 'x'.repeat(60_000)`],
     ['sessions', `'viewer:open', 's'`],
-    ['messages on a channel that nobody knows', `'nobody:knows', 'x'.repeat(60_000)`],
-  ])('of %s ends the page’s process, and the next page works', async (_what, message) => {
+    ['messages on an unknown channel', `'nobody:knows', 'x'.repeat(60_000)`],
+  ])("kills the renderer after a flood of %s and recovers", async (_what, message) => {
     const before = await memory();
     (await victim.console()).evaluate(`raw.flood(3_000, ${message})`).catch(() => undefined);
     await victim.tells('exceeded its IPC limit');
     await victim.app.said(/The renderer process exited/);
-    // A connection that is made too soon meets the page that has ended.
+    // Connecting too early would attach to the dead page.
     await until('the next page', () => inMain(victim.app, IS_THERE).then(Boolean));
     await victim.console();
     await victim.serves();

@@ -1,4 +1,4 @@
-/** A page in somebody else's hands tries to show another page: in its own window, in a new one. */
+/** A compromised renderer tries to navigate away or open another window. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../testing/until.ts';
 import { startVictim } from './testing/attacker.ts';
@@ -16,9 +16,9 @@ beforeAll(async () => {
 afterAll(() => victim.stop());
 
 const evaluate = async (expression: string) => (await victim.console()).evaluate(expression);
-/** A page that is on its way to another gives no answer. */
+/** Retries, because evaluation fails during a navigation. */
 const untilConsole = () =>
-  until('the console is shown', async () => {
+  until('the UI is shown', async () => {
     const at = await evaluate('location.href').catch(() => null);
     return at === CONSOLE;
   });
@@ -26,7 +26,7 @@ const frames = () =>
   inMain(victim.app, `require('electron').BrowserWindow.getAllWindows()[0].webContents.mainFrame.framesInSubtree.map((f) => f.url)`); // prettier-ignore
 const windows = () => inMain(victim.app, `require('electron').webContents.getAllWebContents().length`);
 
-describe('the window shows the console, and stays there', () => {
+describe("navigation", () => {
   const form = (to: string) =>
     `document.body.append(Object.assign(document.createElement('form'), { method: 'POST', action: '${to}' })); document.forms[document.forms.length - 1].submit()`;
   const link = (fields: string) => `Object.assign(document.createElement('a'), ${fields}).click()`;
@@ -35,16 +35,16 @@ describe('the window shows the console, and stays there', () => {
     ['its location is set', `location.href = '${ELSEWHERE}'`, `tried to go to ${ELSEWHERE}`],
     ['its location is replaced', `location.replace('${ELSEWHERE}')`, `tried to go to ${ELSEWHERE}`],
     ['a link is clicked', link(`{ href: '${ELSEWHERE}' }`), `tried to go to ${ELSEWHERE}`],
-    ['a file is asked for', link(`{ href: 'file:///etc/passwd' }`), null],
-    ['a form is sent', form(ELSEWHERE), null],
-    ['it asks for another file of the app', `location.href = 'app://printraft/icon.svg'`, 'tried to go to app://printraft/icon.svg'], // prettier-ignore
-    ['it asks for the page of troubles', `location.href = 'app://trouble/'`, 'tried to go to app://trouble/'],
-    ['it presses a link of the page of troubles', `location.href = 'app://trouble/quit'`, 'tried to go to app://trouble/quit'], // prettier-ignore
+    ['a file URL is opened', link(`{ href: 'file:///etc/passwd' }`), null],
+    ['a form is submitted', form(ELSEWHERE), null],
+    ['another app file is opened', `location.href = 'app://printraft/icon.svg'`, 'tried to go to app://printraft/icon.svg'], // prettier-ignore
+    ['the error page is opened', `location.href = 'app://trouble/'`, 'tried to go to app://trouble/'],
+    ['an error page action is opened', `location.href = 'app://trouble/quit'`, 'tried to go to app://trouble/quit'], // prettier-ignore
     ['a blob is shown', `location.href = URL.createObjectURL(new Blob(['<script>1</script>'], { type: 'text/html' }))`, 'tried to go to blob:'], // prettier-ignore
-    ['its meta says so', `document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'refresh', content: '0;url=${ELSEWHERE}' }))`, `tried to go to ${ELSEWHERE}`], // prettier-ignore
-    ['nothing is shown', `location.href = 'about:blank'`, 'went to about:blank'],
-    ['its history is forged and it loads itself anew', `history.pushState(null, '', '/forged'); location.reload()`, 'went to app://printraft/forged'], // prettier-ignore
-  ])('when %s', async (_when, expression, breach) => {
+    ['a meta refresh is added', `document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'refresh', content: '0;url=${ELSEWHERE}' }))`, `tried to go to ${ELSEWHERE}`], // prettier-ignore
+    ['about:blank is opened', `location.href = 'about:blank'`, 'went to about:blank'],
+    ['a forged history entry is reloaded', `history.pushState(null, '', '/forged'); location.reload()`, 'went to app://printraft/forged'], // prettier-ignore
+  ])("stays on the UI when %s", async (_when, expression, breach) => {
     await evaluate(`setTimeout(() => { ${expression} })`);
     if (breach === null) await victim.serves();
     else await victim.tells(breach);
@@ -52,26 +52,26 @@ describe('the window shows the console, and stays there', () => {
     expect(await frames()).toEqual([CONSOLE]);
   });
 
-  it('when its history is gone back in', async () => {
+  it("stays on the UI after going back in history", async () => {
     await evaluate(`setTimeout(() => history.go(-1))`);
     await evaluate(`new Promise((done) => setTimeout(done, 300))`).catch(() => undefined);
     await untilConsole();
   });
 });
 
-describe('there is no second page', () => {
+describe("new windows", () => {
   it.each([
     ['open', `open('${ELSEWHERE}')`, ELSEWHERE],
-    ['opening nothing', `open('about:blank')`, 'about:blank'],
-    ['opening the console', `open('${CONSOLE}')`, CONSOLE],
+    ['opening about:blank', `open('about:blank')`, 'about:blank'],
+    ['opening the UI', `open('${CONSOLE}')`, CONSOLE],
     ['a link’s target', `Object.assign(document.createElement('a'), { href: '${ELSEWHERE}', target: '_blank' }).click()`, ELSEWHERE], // prettier-ignore
-  ])('by %s', async (_how, expression, url) => {
+  ])("blocks a window created by %s", async (_how, expression, url) => {
     await evaluate(`void (${expression})`);
     await victim.tells(`tried to open a window for ${url}`);
     expect(await windows()).toBe(1);
   });
 
-  it('by a webview', async () => {
+  it("blocks webviews", async () => {
     await evaluate(
       `document.body.append(Object.assign(document.createElement('webview'), { src: '${CONSOLE}' }))`,
     );

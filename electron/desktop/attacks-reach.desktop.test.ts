@@ -1,10 +1,10 @@
-/** What a page in somebody else's hands can reach: nothing of Node, of this computer or of any network. */
+/** A compromised renderer must not reach Node, local files or the network. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { listenElsewhere, startVictim } from './testing/attacker.ts';
 import type { Elsewhere, Victim } from './testing/attacker.ts';
 import { inMain } from './testing/main-process.ts';
 
-/** For an answer that has to come, on a machine that has much else to do. */
+/** Generous enough for a heavily loaded machine. */
 const PATIENCE_MS = 20_000;
 
 let victim: Victim;
@@ -18,7 +18,9 @@ afterAll(async () => {
   await elsewhere.stop();
 });
 
-/** Runs an expression as the page's own script would: outside the DevTools call, which may use `eval`. */
+/**
+ * Runs an expression with page privileges. It is deferred because `eval` is allowed during the DevTools call.
+ */
 async function attack(expression: string): Promise<unknown> {
   const page = await victim.console();
   return page.evaluate(`new Promise((done) => setTimeout(async () => {
@@ -34,15 +36,15 @@ async function attack(expression: string): Promise<unknown> {
   }))`);
 }
 
-describe('the globals of the page', () => {
+describe("renderer globals", () => {
   it.each(['require', 'process', 'module', 'Buffer', 'global', 'electron', 'ipcRenderer'])(
-    'have no %s',
+    "does not expose %s",
     async (name) => {
       expect(await attack(`typeof globalThis[${JSON.stringify(name)}]`)).toBe('undefined');
     },
   );
 
-  it('have the two functions of the bridge, which nobody can replace', async () => {
+  it("exposes a frozen bridge with two functions", async () => {
     expect(await attack('Object.keys(printraft).sort()')).toEqual(['listen', 'send']);
     expect(await attack('Object.isFrozen(printraft)')).toBe(true);
     expect(
@@ -54,7 +56,7 @@ describe('the globals of the page', () => {
     ).toEqual(['function', 'function']);
   });
 
-  it('lie in a world of their own, in a process that has no Node', async () => {
+  it("uses context isolation and a sandbox without Node", async () => {
     const preferences = await inMain(
       victim.app,
       `require('electron').BrowserWindow.getAllWindows()[0].webContents.getLastWebPreferences()`,
@@ -70,22 +72,22 @@ describe('the globals of the page', () => {
   });
 });
 
-describe('script that is not the app’s own', () => {
+describe("script injection", () => {
   it.each([
     ['eval', `eval('1')`],
-    ['a function of text', `new Function('return 1')()`],
-  ])('does not run by %s', async (_what, expression) => {
+    ['the Function constructor', `new Function('return 1')()`],
+  ])("blocks %s", async (_what, expression) => {
     expect(await attack(expression)).toBe('EvalError');
   });
 
   it.each([
     ['inline', `make('script', { text: 'globalThis.ran = true' })`],
-    ['from a data address', `make('script', { src: 'data:text/javascript,globalThis.ran=true' })`],
+    ['from a data URL', `make('script', { src: 'data:text/javascript,globalThis.ran=true' })`],
     ['from a blob', `make('script', { src: URL.createObjectURL(new Blob(['globalThis.ran=true'])) })`],
-    ['from elsewhere', `make('script', { src: 'http://' + AT + '/x.js' })`],
-    ['in an event', `make('div', { innerHTML: '<img src=x onerror="globalThis.ran=true">' })`],
-    ['as an address', `make('div', { innerHTML: '<a href="javascript:globalThis.ran=true">x</a>' })`],
-  ])('does not run %s', async (_what, element) => {
+    ['from another origin', `make('script', { src: 'http://' + AT + '/x.js' })`],
+    ['in an event handler', `make('div', { innerHTML: '<img src=x onerror="globalThis.ran=true">' })`],
+    ['as a javascript: URL', `make('div', { innerHTML: '<a href="javascript:globalThis.ran=true">x</a>' })`],
+  ])("blocks a script injected %s", async (_what, element) => {
     const ran = await attack(`(async () => {
       const element = ${element};
       const loading = loads(element);
@@ -97,15 +99,15 @@ describe('script that is not the app’s own', () => {
   });
 });
 
-describe('somebody elsewhere', () => {
+describe("network access", () => {
   it.each([
     ['fetch', `fetch('http://' + AT)`, 'TypeError'],
     ['an XMLHttpRequest', `new Promise((r) => { const x = new XMLHttpRequest(); x.onerror = () => r('refused'); x.onload = () => r('loaded'); x.open('GET', 'http://' + AT); x.send(); })`, 'refused'], // prettier-ignore
     ['a WebSocket', `new Promise((r) => { const s = new WebSocket('ws://' + AT); s.onerror = () => r('refused'); s.onopen = () => r('open'); })`, 'refused'], // prettier-ignore
     ['an event stream', `new Promise((r) => { const s = new EventSource('http://' + AT); s.onerror = () => r('refused'); s.onopen = () => r('open'); })`, 'refused'], // prettier-ignore
-    ['a picture', `loads(make('img', { src: 'http://' + AT }), 'body', ${PATIENCE_MS})`, 'refused'],
+    ['an image', `loads(make('img', { src: 'http://' + AT }), 'body', ${PATIENCE_MS})`, 'refused'],
     ['a style sheet', `loads(make('link', { rel: 'stylesheet', href: 'http://' + AT }), 'body', ${PATIENCE_MS})`, 'refused'], // prettier-ignore
-  ])('is not told by %s', async (_what, expression, outcome) => {
+  ])("fails %s without contacting the server", async (_what, expression, outcome) => {
     expect(await attack(expression)).toBe(outcome);
     expect(elsewhere.heard()).toBe(0);
   });
@@ -122,12 +124,12 @@ describe('somebody elsewhere', () => {
     ['WebRTC by STUN', ice(`'stun:' + AT`)],
     ['WebRTC by TURN over UDP', ice(`'turn:' + AT + '?transport=udp'`)],
     ['WebRTC by TURN over TCP', ice(`'turn:' + AT + '?transport=tcp'`)],
-  ])('is not told by %s', async (_what, expression) => {
+  ])("sends nothing through %s", async (_what, expression) => {
     await attack(`Promise.race([${expression}, new Promise((r) => setTimeout(r, 800))])`);
     expect(elsewhere.heard()).toBe(0);
   });
 
-  it('is not told past the content policy either: the session cancels, and the log says so', async () => {
+  it("cancels and logs requests even if the CSP is bypassed", async () => {
     const page = await victim.console();
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Page.setBypassCSP', { enabled: true });
@@ -142,7 +144,7 @@ describe('somebody elsewhere', () => {
   });
 });
 
-/** Looks for candidates of a connection through a server, which is how a page would speak to that. */
+/** Builds an expression that gathers ICE candidates, which would contact the given server. */
 function ice(urls: string): string {
   const server = `{ urls: ${urls}, username: 'x', credential: 'x' }`;
   return `(async () => {
@@ -154,7 +156,7 @@ function ice(urls: string): string {
   })()`;
 }
 
-describe('the app’s own addresses', () => {
+describe("app:// protocol", () => {
   it.each([
     '/../../../etc/passwd',
     '/%2e%2e/%2e%2e/%2e%2e/etc/passwd',
@@ -164,23 +166,23 @@ describe('the app’s own addresses', () => {
     '/C:/Windows/win.ini',
     '/__proto__',
     '/nothing-there.js',
-  ])('have nothing at %s', async (path) => {
+  ])("returns 404 for %s", async (path) => {
     expect(await netFetch(`app://printraft${path}`)).toEqual([404, '']);
   });
 
   it.each(['app://elsewhere/index.html', 'app://printraft.evil/index.html'])(
-    'are of two hosts only, not %s',
+    "returns 404 for the unknown host in %s",
     async (url) => {
       expect(await netFetch(url)).toEqual([404, '']);
     },
   );
 
-  it.each(['POST', 'PUT', 'DELETE', 'HEAD'])('take no %s', async (method) => {
+  it.each(['POST', 'PUT', 'DELETE', 'HEAD'])("returns 405 for %s", async (method) => {
     expect(await netFetch('app://printraft/index.html', method)).toEqual([405, '']);
   });
 });
 
-/** Asks as the page's requests do, without the content policy in the way. */
+/** Fetches through the page's session, bypassing the CSP. */
 const netFetch = (url: string, method = 'GET') =>
   inMain(
     victim.app,

@@ -9,13 +9,13 @@ function logged() {
   return { sentences, breach, pass: (ms: number) => (now += ms) };
 }
 
-it('tells of each thing that the page may not', () => {
+it("logs a violation", () => {
   const { sentences, breach } = logged();
   breach('asked for the camera');
   expect(sentences).toEqual(['Policy violation: the renderer asked for the camera.']);
 });
 
-it('tells of 20 a minute and then only how many more there were, so that nobody fills a disk with them', () => {
+it("logs 20 violations a minute and only counts the rest", () => {
   const { sentences, breach, pass } = logged();
   for (let n = 0; n < 1_000; n += 1) breach('asked for the camera');
   expect(sentences).toHaveLength(20);
@@ -27,7 +27,7 @@ it('tells of 20 a minute and then only how many more there were, so that nobody 
   ]);
 });
 
-it('says nothing of a number where all were told', () => {
+it("omits the summary if nothing was suppressed", () => {
   const { sentences, breach, pass } = logged();
   breach('a');
   pass(60_000);

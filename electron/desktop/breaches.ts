@@ -1,12 +1,12 @@
-/** What a page tried and may not: said in the log, but a page cannot fill the disk by trying again and again. */
+/** Logs the renderer's policy violations, rate-limited so that it cannot fill the disk. */
 import type { Logger } from '../logging/logger.ts';
 import type { Breach } from './policy.ts';
 
-/** Sentences told per minute; the rest are counted. */
+/** Further violations are only counted. */
 const PER_MINUTE = 20;
 const MINUTE_MS = 60_000;
 
-/** @param now milliseconds of a clock that never goes back */
+/** @param now monotonic time in ms */
 export function createBreaches(log: Logger, now: () => number = () => performance.now()): Breach {
   let since = now();
   let told = 0;

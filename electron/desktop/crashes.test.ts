@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCrashes } from './crashes.ts';
 
-it('gives a page another try three times a minute, and no fourth time', () => {
+it("allows three reloads a minute", () => {
   let now = 0;
   const isWorthAnotherTry = createCrashes(() => now);
   const crashAt = (ms: number) => {
@@ -9,11 +9,11 @@ it('gives a page another try three times a minute, and no fourth time', () => {
     return isWorthAnotherTry();
   };
   expect([0, 1_000, 2_000, 3_000].map(crashAt)).toEqual([true, true, true, false]);
-  // A minute after the first of them there is room for one again.
+  // The earliest crashes have expired by now.
   expect(crashAt(62_500)).toBe(true);
 });
 
-it('does not count up crashes that lie a minute apart', () => {
+it("does not accumulate crashes that are a minute apart", () => {
   let now = 0;
   const isWorthAnotherTry = createCrashes(() => now);
   for (let n = 0; n < 50; n += 1) {

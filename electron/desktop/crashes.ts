@@ -1,12 +1,12 @@
-/** Whether to load a page anew whose process ended. Pure; the clock is handed in. */
+/** Decides whether to reload the page after a renderer crash. */
 
-/** More crashes than this within the time below, and a page would only crash again. */
+/** More crashes than this within `WINDOW_MS` count as a crash loop. */
 const MAX_CRASHES = 3;
 const WITHIN_MS = 60_000;
 
 /**
- * @param now milliseconds of a clock that never goes back
- * @returns called at each crash: true where the page is worth another try
+ * @param now monotonic time in ms
+ * @returns a function to call on each crash; it returns true if the page should be reloaded
  */
 export function createCrashes(now: () => number): () => boolean {
   let times: number[] = [];

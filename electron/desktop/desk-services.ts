@@ -1,4 +1,4 @@
-/** What the app does for its user at this computer, as Electron and the system have it. */
+/** Connects the desktop features (settings, start at login, logs, diagnostics) to Electron and the OS. */
 import { readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { arch, homedir, release } from 'node:os';
@@ -25,19 +25,19 @@ export type DeskServicesOptions = Readonly<{
   directory: string;
   build: string;
   logs: LogFile;
-  /** Arguments with which a start at login begins, beside that it is hidden. */
+  /** Arguments for starting at login, in addition to `--hidden`. */
   loginArgs: readonly string[];
   settings: Settings;
   speaker: Speaker;
-  /** The workstation that runs; null: none. */
+  /** Returns the running workstation, if any. */
   workstation: () => Workstation | null;
   log: Logger;
 }>;
 
 export type DeskServices = Readonly<{
-  /** Answers the window. Never rejects. */
+  /** Handles a request from the renderer. Never rejects. */
   answer: (asked: DesktopParams) => Promise<DesktopTold>;
-  /** Shows the folder of the logs. Rejects with SystemSaid where the system cannot. */
+  /** Opens the log folder. Rejects with `OsError` if the OS cannot open it. */
   openLogs: () => Promise<void>;
 }>;
 
@@ -49,7 +49,7 @@ export function createDeskServices(options: DeskServicesOptions): DeskServices {
   const version = app.getVersion();
   const languages = () => app.getPreferredSystemLanguages();
   app.setAboutPanelOptions({ applicationName: 'PrintRaft', applicationVersion: version, version: build });
-  // Linux knows it by the package's own entry, and Windows by the installer's.
+  // The package registers the scheme on Linux, and the installer on Windows.
   if (process.platform === 'darwin' && app.isPackaged) app.setAsDefaultProtocolClient(LINK_SCHEME);
 
   const openLogs = async () => {
@@ -68,7 +68,7 @@ export function createDeskServices(options: DeskServicesOptions): DeskServices {
       crash: lastCrash(directory),
       log: await logs.tail(LAST_LINES),
     });
-    // A promise in newer Electrons.
+    // Returns a promise in newer Electron versions.
     await clipboard.writeText(text);
   };
   const answer = createOwnDesk({
@@ -96,7 +96,7 @@ function shopOf(workstation: Workstation | null): Parameters<typeof diagnosis>[0
   return { health: workstation.health(), records: Object.fromEntries([...open, ...over]) };
 }
 
-/** When it was and what it was, of what `crash.ts` keeps. */
+/** Returns the time and message from the last crash report. */
 function lastCrash(directory: string): string | null {
   try {
     return readFileSync(join(directory, 'crash.txt'), 'utf8').split('\n').slice(0, 2).join(': ');

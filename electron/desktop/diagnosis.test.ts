@@ -28,7 +28,7 @@ const FACTS: Facts = {
   home: '/home/ada',
 };
 
-it('tells what it is, how it is, how much it keeps and what was last said', () => {
+it("includes versions, health, record counts and recent log lines", () => {
   const text = diagnosis(FACTS);
   for (const part of [
     'PrintRaft 0.1.0, build 0.1.0-abc\n',
@@ -37,15 +37,15 @@ it('tells what it is, how it is, how much it keeps and what was last said', () =
     'Memory: 200 MB, of which heap 50 MB',
     'Health: degraded; 2 of 3 workstations reachable',
     'Records: printers 8, jobs 120',
-    'Finding: A problem was found in this workstation’s data: The disk is nearly full.',
-    'Last fault in the program: TypeError: x is no function',
+    'Warning: A problem was found in this workstation’s data: The disk is nearly full.',
+    'Last crash: TypeError: x is no function',
     '2026-11-28T22:25:00.000Z The window’s page ended (crashed).',
   ])
     expect(text).toContain(part);
   expect(text).not.toContain('zlib');
 });
 
-it('tells why a workstation does not get into a shop, and never the digits', () => {
+it("includes why joining failed but never the verification code", () => {
   const of = (joining: Joining) => {
     const lobby = { name: 'Laser-PC', shops: [], joining, former: null };
     return diagnosis({ ...FACTS, shop: { health: { ...NO_SHOP, lobby }, records: {} } });
@@ -64,13 +64,13 @@ it('tells why a workstation does not get into a shop, and never the digits', () 
   expect(compared).not.toContain('042917');
 });
 
-it('says where nothing runs', () => {
+it("reports that no workstation is running", () => {
   expect(diagnosis({ ...FACTS, shop: null, crash: null })).toContain(
-    'No workstation runs.\n\nLast fault in the program: none\n',
+    'No workstation is running.\n\nLast crash: none\n',
   );
 });
 
-it('whatever was told, no secret, address or name of a home is in it', () => {
+it("never leaks secrets, addresses or the home directory", () => {
   const token = () => randomBytes(32).toString('base64url');
   const secrets = {
     token: token(),

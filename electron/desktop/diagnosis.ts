@@ -1,4 +1,4 @@
-/** What somebody who helps needs to know of this workstation, as text, without secrets. Pure; always in English. */
+/** Formats a redacted diagnostics report for support. Always in English. */
 import type { Health } from '../../shared/contract/health.ts';
 import { findingWords } from '../../shared/contract/health-words.ts';
 import type { Lobby } from '../../shared/contract/membership.ts';
@@ -9,24 +9,24 @@ export type Facts = Readonly<{
   at: Date;
   version: string;
   build: string;
-  /** As the system names itself: `linux 6.1.0 x64`. */
+  /** Platform, release and architecture, such as `linux 6.1.0 x64`. */
   system: string;
-  /** Of Electron and what is in it, by name. */
+  /** Versions of Electron and its components. */
   versions: Readonly<Record<string, string | undefined>>;
   language: string;
   uptimeS: number;
   memory: Readonly<{ rss: number; heapUsed: number }>;
-  /** Null: no workstation runs. */
+  /** Null if no workstation is running. */
   shop: Readonly<{ health: Health; records: Readonly<Record<string, number>> }> | null;
-  /** The first line of the last fault in the program; null: there was none. */
+  /** First line of the last crash report, if any. */
   crash: string | null;
   log: readonly string[];
-  /** The folder of this user. */
+  /** The user's home directory. */
   home: string;
 }>;
 
 const NEEDED = ['electron', 'chrome', 'node', 'v8'] as const;
-/** A time that a line of the log begins with, which reads like an address. */
+/** A log line's leading timestamp, which redaction would mistake for an address. */
 const STAMP = /^\d{4}-\d\d-\d\dT[\d:.]+Z /;
 
 export function diagnosis(facts: Facts): string {
@@ -40,9 +40,9 @@ export function diagnosis(facts: Facts): string {
     NEEDED.flatMap((name) => (versions[name] === undefined ? [] : `${name} ${versions[name]}`)).join(', '),
     `Memory: ${megabytes(memory.rss)}, of which heap ${megabytes(memory.heapUsed)}`,
     '',
-    ...(shop === null ? ['No workstation runs.'] : shopLines(shop.health, shop.records).map(clean)),
+    ...(shop === null ? ['No workstation is running.'] : shopLines(shop.health, shop.records).map(clean)),
     '',
-    `Last fault in the program: ${crash === null ? 'none' : clean(crash)}`,
+    `Last crash: ${crash === null ? 'none' : clean(crash)}`,
     '',
     `Last lines of the log:`,
     ...facts.log.map((line) => {
@@ -63,11 +63,11 @@ function shopLines(health: Health, records: Readonly<Record<string, number>>): r
       .map(([name, count]) => `${name} ${count}`)
       .join(', ')}`,
     ...(health.lobby === null ? [] : [lobbyLine(health.lobby)]),
-    ...findings.map((finding) => `Finding: ${findingWords(ENGLISH, finding).sentence}`),
+    ...findings.map((finding) => `Warning: ${findingWords(ENGLISH, finding).sentence}`),
   ];
 }
 
-/** How far it is with getting into a shop; not the digits that are compared, which are for two screens only. */
+/** Formats the join progress. Omits the verification code, which must appear only on the two screens. */
 function lobbyLine({ shops, joining }: Lobby): string {
   const said = 'sentence' in joining ? `, ${joining.sentence}` : '';
   return `Shops seen: ${shops.length}; joining: ${joining.phase}${said}`;

@@ -1,4 +1,4 @@
-/** The one way in from a page: every message passes this, whatever its channel. */
+/** Rate-limits and validates every IPC message from the renderer. */
 import type { IpcMainEvent, WebContents } from 'electron';
 import type { z } from 'zod';
 import { type Ration, TokenBuckets } from '../rations/token-buckets.ts';
@@ -9,22 +9,24 @@ import type { Breach } from './policy.ts';
 const MESSAGE_RATE: Ration = { burst: 1_000, perSecond: 200 };
 
 export type Door = Readonly<{
-  /** Hands on what comes in on a channel, its arguments checked by the schema. */
+  /** Registers a handler for a channel. Arguments are validated against the schema first. */
   on: <T>(channel: string, args: z.ZodType<T>, handler: (args: T) => void) => void;
-  /** Nothing comes in any more. */
+  /** Removes all listeners. */
   close: () => void;
 }>;
 
 export type Doorman = Readonly<{
   breach: Breach;
-  /** The page sends more than anybody's page may: its process should end. Nothing is taken from it until then. */
+  /**
+   * Called when the renderer exceeds its rate limit and should be killed. Its messages are dropped until it
+   * exits.
+   */
   flood: () => void;
 }>;
 
 /**
- * Opens it for one page. A message counts only from the page's main frame, at the console's own
- * address; a frame that is gone or elsewhere is nobody (Electron's checklist, 17). What does not have
- * the channel's shape is a breach too: our own page never sends such.
+ * Guards one page. Accepts messages only from its main frame at the UI URL (Electron security checklist, item
+ * 17). An invalid payload is also a violation, since the real UI never sends one.
  */
 export function openDoor(contents: WebContents, { breach, flood }: Doorman): Door {
   let budget = new TokenBuckets(MESSAGE_RATE);
@@ -34,9 +36,9 @@ export function openDoor(contents: WebContents, { breach, flood }: Doorman): Doo
     flooded = false;
   };
   contents.on('render-process-gone', renew);
-  /** Takes one message from what the page may send; false where nothing of it counts any more. */
+  /** Charges one message to the rate limit. Returns false if the message must be dropped. */
   const spend = (): boolean => {
-    // What was on its way when the page's process was ended still arrives.
+    // Messages in flight still arrive after the renderer is killed.
     if (flooded) return false;
     if (budget.admits('page', performance.now())) return true;
     flooded = true;
@@ -44,7 +46,7 @@ export function openDoor(contents: WebContents, { breach, flood }: Doorman): Doo
     return false;
   };
   const known = new Set<string>();
-  // A process that is not ours any more can send where nobody listens, and that costs us too.
+  // Messages on unknown channels cost the main process time too, so they count towards the limit.
   const elsewhere = (_event: unknown, channel: string) => {
     if (!known.has(channel) && spend())
       breach(`used the unknown channel ${JSON.stringify(channel.slice(0, 60))}`);

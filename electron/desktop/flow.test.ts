@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { createFlow } from './flow.ts';
 
-/** Whether a promise is settled by now. */
 async function isSettled(promise: Promise<unknown>): Promise<boolean> {
   const pending = Symbol();
   await Promise.resolve();
   return (await Promise.race([promise, Promise.resolve(pending)])) !== pending;
 }
 
-describe('what was sent to a page', () => {
-  it('is unsent until the page took it', () => {
+describe("FlowControl", () => {
+  it("counts data as unsent until it is acknowledged", () => {
     const flow = createFlow();
     flow.sent(10);
     flow.sent(5);
@@ -18,7 +17,7 @@ describe('what was sent to a page', () => {
     expect(flow.unsent()).toBe(5);
   });
 
-  it('cannot be taken before it is sent, nor be given back', () => {
+  it("rejects acknowledgements that exceed the total sent or go backwards", () => {
     const flow = createFlow();
     flow.sent(10);
     expect(flow.taken(11)).toBe(false);
@@ -27,7 +26,7 @@ describe('what was sent to a page', () => {
     expect(flow.unsent()).toBe(0);
   });
 
-  it('is drained once little of it lies untaken, for all who wait', async () => {
+  it("wakes all waiters once the backlog falls below the low-water mark", async () => {
     const flow = createFlow();
     flow.sent(300 * 1024);
     const waiting = [flow.drained(), flow.drained()];
@@ -38,7 +37,7 @@ describe('what was sent to a page', () => {
     await flow.drained();
   });
 
-  it('keeps nobody waiting once the page is gone', async () => {
+  it("releases waiters when it ends", async () => {
     const flow = createFlow();
     flow.sent(300 * 1024);
     const waiting = flow.drained();

@@ -1,19 +1,19 @@
-/** How much of what was sent to a page it has not taken yet. */
+/** Tracks data sent to the renderer but not yet acknowledged, for backpressure. */
 
-/** `drained` waits until at most this much is untaken. More than a page takes before it says so. */
+/** `drained` resolves at or below this backlog. Must exceed the renderer's acknowledgement threshold. */
 const DRAINED_LENGTH = 128 * 1024;
 
 export type Flow = Readonly<{
   sent: (length: number) => void;
-  /** The page took so much in all; false where it cannot have. */
+  /** Records a cumulative acknowledgement. Returns false if `total` is impossible. */
   taken: (total: number) => boolean;
   unsent: () => number;
-  /** Resolves once little is untaken, or the flow has ended. */
+  /** Resolves once the backlog is down to the low-water mark, or after `end`. */
   drained: () => Promise<void>;
   end: () => void;
 }>;
 
-/** Lengths are those of texts, in characters. */
+/** All lengths are in characters. */
 export function createFlow(): Flow {
   let sent = 0;
   let taken = 0;

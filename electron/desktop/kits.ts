@@ -1,4 +1,6 @@
-/** What tray and notifications use of Electron. Only here do they meet it. */
+/**
+ * The Electron APIs used by the tray and notifications, which have no other runtime dependency on Electron.
+ */
 import { Menu, nativeImage, Notification, Tray } from 'electron';
 import type { NotifierKit } from './notices/notifier.ts';
 import type { TrayKit } from './tray/tray.ts';

@@ -1,4 +1,4 @@
-/** Links that the system hands to the app: shown, never obeyed. */
+/** Deep links only open a screen; they never trigger an action. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -13,23 +13,23 @@ import { showsConsole, startLobby, startSolo } from './testing/solo-app.ts';
 const INVITATION = 'PR1-0K3ZQ-7XW2M-4B9TA';
 const LINK = `printraft://join/${INVITATION}`;
 
-/** As the system starts the program for a link while it runs already. */
+/** Starts a second instance with the link, as the OS does. */
 async function hand(data: string, link: string): Promise<void> {
   const second = runApp({ args: ['--data', data, '--', link] });
   expect(await second.ended).toEqual({ code: 0, signal: null });
 }
 
-/** What a link handed over stands in the field, before somebody's eyes; the address keeps nothing of it. */
+/** Checks that the invitation is filled in and has been removed from the URL. */
 async function isShownInvitation(page: Page): Promise<void> {
   await page.getByText('Invitation received.').waitFor();
   const text = await page.getByLabel('Invitation', { exact: true }).inputValue();
-  // In groups or not: it is shorter than any real one, and stands there for the workstation to judge.
+  // Ignore grouping: this invitation is shorter than a real one, and validation is left to the workstation.
   expect(text.replaceAll('-', '')).toBe(INVITATION.replaceAll('-', ''));
   await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();
   expect(await page.evaluate(() => location.hash)).toBe('');
 }
 
-it('a second start with an invitation shows the window where one can join, and joins nothing', async () => {
+it("shows the join screen for a link from a second instance, without joining", async () => {
   const data = await emptyPlace();
   const app = await startLobby(data);
   const page = await pageOf(app);
@@ -40,13 +40,13 @@ it('a second start with an invitation shows the window where one can join, and j
   await isShownInvitation(page);
 });
 
-it('a first start with one is shown it too', async () => {
+it("shows the invitation from a link at first launch", async () => {
   const app = await startLobby(await emptyPlace(), LINK);
   const page = await pageOf(app);
   await isShownInvitation(page);
 });
 
-it('where there is a shop already it says so, and keeps nothing of the link', async () => {
+it("explains that the workstation is already in a shop and discards the link", async () => {
   const data = await emptyPlace();
   const { app } = await startSolo(data);
   const page = await showsConsole(app);
@@ -55,7 +55,7 @@ it('where there is a shop already it says so, and keeps nothing of the link', as
   expect(await page.evaluate(() => location.hash)).toBe('#/printers');
 });
 
-it('rubbish is dropped with one line, which tells nothing of it', async () => {
+it("ignores an invalid link without logging its content", async () => {
   const data = await emptyPlace();
   const { app } = await startSolo(data);
   const page = await showsConsole(app);

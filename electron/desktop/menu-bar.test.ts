@@ -32,10 +32,10 @@ function bar() {
   return { menuBar, shown, speak };
 }
 
-describe('the menu bar', () => {
-  it('is there before any workstation runs', () => expect(bar().shown).toEqual(['en nowhere']));
+describe("MenuBar", () => {
+  it("is set before a workstation starts", () => expect(bar().shown).toEqual(['en nowhere']));
 
-  it('is put up anew when the workstation gets into a shop or out of it, and for nothing else', () => {
+  it("ignores health changes other than joining or leaving a shop", () => {
     const { menuBar, shown } = bar();
     const workstation = new FakeWorkstation(LOBBY);
     menuBar.follow(workstation);
@@ -46,7 +46,7 @@ describe('the menu bar', () => {
     expect(shown.slice(1)).toEqual(['en lobby', 'en shop', 'en lobby']);
   });
 
-  it('offers nothing of a workstation that ended', () => {
+  it("resets and unsubscribes when the workstation stops", () => {
     const { menuBar, shown } = bar();
     const workstation = new FakeWorkstation();
     menuBar.follow(workstation);
@@ -55,7 +55,7 @@ describe('the menu bar', () => {
     expect(workstation.watched).toBe(0);
   });
 
-  it('speaks another language as soon as that is chosen', () => {
+  it("is rebuilt when the language changes", () => {
     const { menuBar, shown, speak } = bar();
     menuBar.follow(new FakeWorkstation(LOBBY));
     speak(GERMAN);

@@ -1,4 +1,4 @@
-/** Keeps the app's menu in the language that is spoken, with what the window can do at the moment. */
+/** Keeps the application menu in sync with the language and the available actions. */
 import type { Health } from '../../shared/contract/health.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import type { MenuOptions, Place } from './menu.ts';
@@ -6,16 +6,16 @@ import type { Speaker } from './settings/speaker.ts';
 
 export type MenuBarOptions = Readonly<{
   speaker: Speaker;
-  /** Puts up a menu of that in the place of the last one. */
+  /** Replaces the application menu. */
   put: (menu: Pick<MenuOptions, 'words' | 'place'>) => void;
 }>;
 
 export type MenuBar = Readonly<{
-  /** The window shows this workstation from now on; null: none, as while it starts or when it cannot. */
+  /** Sets the workstation to track; null while starting or after a failure. */
   follow: (workstation: Pick<Workstation, 'health' | 'watchHealth'> | null) => void;
 }>;
 
-/** Puts the menu up at once, and anew whenever another one is due: not more often, it would close under the hand. */
+/** Sets the menu immediately, then rebuilds it only when needed, because rebuilding closes an open menu. */
 export function openMenuBar({ speaker, put }: MenuBarOptions): MenuBar {
   let place: Place = 'nowhere';
   let leave: (() => void) | null = null;

@@ -1,4 +1,4 @@
-/** The app's menu does in the window's page what it says there. */
+/** Application menu items trigger their actions in the UI. */
 import { expect, it } from 'vitest';
 import { hasFocus } from '../../renderer/testing/keyboard.ts';
 import { button, dialogOf } from '../../renderer/testing/pages.ts';
@@ -11,7 +11,7 @@ import { showsConsole, startLobby, startSolo } from './testing/solo-app.ts';
 const item = (id: string) => `require('electron').Menu.getApplicationMenu().getMenuItemById('${id}')`;
 const choose = (id: string) => `${item(id)}.click()`;
 
-it('a new job is begun from the menu, in a window that had gone to the tray', async () => {
+it("New job restores the window from the tray and opens the form", async () => {
   const { app } = await startSolo(await emptyPlace());
   const page = await showsConsole(app);
   await inMain(app, choose('goShop'));
@@ -23,7 +23,7 @@ it('a new job is begun from the menu, in a window that had gone to the tray', as
   expect(await isShown(app)).toBe(true);
 });
 
-it('About leads to what the settings say of the app, from another screen and from the settings themselves', async () => {
+it("About focuses the About section, from another screen or from Settings", async () => {
   const { app } = await startSolo(await emptyPlace());
   const page = await showsConsole(app);
   const about = page.getByRole('region', { name: 'About PrintRaft' });
@@ -39,7 +39,7 @@ it('About leads to what the settings say of the app, from another screen and fro
   await isLedTo();
 });
 
-it('who cannot get into a shop yet finds the version, the diagnosis and their language', async () => {
+it("offers About, diagnostics and language selection during onboarding", async () => {
   const app = await startLobby(await emptyPlace());
   const page = await pageOf(app);
   await page.getByRole('heading', { level: 1, name: 'Join your shop' }).waitFor();

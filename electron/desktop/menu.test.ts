@@ -24,8 +24,8 @@ function menuOn(platform: NodeJS.Platform, words = ENGLISH, place: Place = 'shop
   return { menu, items, done, roles: items.map(({ role }) => role) };
 }
 
-describe('the menu', () => {
-  it.each(platforms)('gives the usual keys their meaning on %s', (platform) => {
+describe("buildAppMenu", () => {
+  it.each(platforms)("includes the standard edit and view roles on %s", (platform) => {
     expect(menuOn(platform).roles).toEqual(
       expect.arrayContaining([
         ...['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'],
@@ -34,18 +34,18 @@ describe('the menu', () => {
     );
   });
 
-  it.each(['win32', 'linux'] as const)('closes the window and quits the app on %s', (platform) => {
+  it.each(['win32', 'linux'] as const)("includes Close and Quit on %s", (platform) => {
     expect(menuOn(platform).roles).toEqual(expect.arrayContaining(['close', 'quit']));
   });
 
-  it('is the app’s own menu on macOS, where Quit is looked for', () => {
+  it("puts Quit in the app menu on macOS", () => {
     const { menu, roles } = menuOn('darwin');
     expect(menu[0]?.role).toBe('appMenu');
     expect(menu[0]?.submenu).toContainEqual(expect.objectContaining({ role: 'quit' }));
     expect(roles.filter((role) => role === 'quit')).toHaveLength(1);
   });
 
-  it.each(platforms)('has on %s everything that has a place in it, once, and does it', (platform) => {
+  it.each(platforms)("lists and dispatches every menu action exactly once on %s", (platform) => {
     const { items, done } = menuOn(platform);
     const placed = PAGE_ACTIONS.filter(({ menu }) => menu !== undefined).map(({ id }) => id);
     const all = [...placed, 'logs'].sort();
@@ -54,7 +54,7 @@ describe('the menu', () => {
     expect([...done].sort()).toEqual(all);
   });
 
-  it('leaves the keys to the page, which knows when they are not meant for it', () => {
+  it("leaves shortcut handling to the page", () => {
     for (const { id, accelerator, registerAccelerator } of menuOn('linux').items)
       if (id !== undefined && accelerator !== undefined)
         expect([id, registerAccelerator]).toEqual([id, false]);
@@ -63,25 +63,25 @@ describe('the menu', () => {
   it.each([
     ['lobby', ['about', 'themeDark', 'themeLight', 'themeSystem']],
     ['nowhere', []],
-  ] as const)('greys out what cannot be done: %s', (place, able) => {
+  ] as const)("disables unavailable actions: %s", (place, able) => {
     const { items } = menuOn('linux', ENGLISH, place);
     const offered = items.flatMap(({ id, enabled }) => (id === undefined || enabled === false ? [] : [id]));
-    // The folder of the logs can be shown whatever has happened.
+    // The log folder is always available.
     expect(offered.sort()).toEqual([...able, 'logs'].sort());
     expect(menuOn('linux').items.filter(({ enabled }) => enabled === false)).toEqual([]);
   });
 
-  it.each(platforms)('leaves no word to Electron, which has English ones only, on %s', (platform) => {
+  it.each(platforms)("labels every item instead of using the English defaults on %s", (platform) => {
     const { items } = menuOn(platform);
     expect(items.filter(({ type, label }) => type !== 'separator' && label === undefined)).toEqual([]);
-    // A menu without items of its own gets Electron's.
+    // Electron fills in default items for a role menu without a submenu.
     expect(items.filter(({ role, submenu }) => /menu$/i.test(role ?? '') && !submenu)).toEqual([]);
   });
 
   it.each([
     ['linux', ['&Datei', 'Neuer Auftrag …', 'Kopieren']],
     ['darwin', ['Über PrintRaft', 'Andere ausblenden', 'PrintRaft &beenden', 'Fenster', 'Im Dock ablegen']],
-  ] as const)('speaks the language that it is given on %s', (platform, german) => {
+  ] as const)("translates labels on %s", (platform, german) => {
     const labels = (words: typeof ENGLISH) =>
       menuOn(platform, words).items.flatMap(({ label }) => label ?? []);
     expect(labels(GERMAN)).toEqual(expect.arrayContaining([...german]));

@@ -1,28 +1,28 @@
-/** The app's menu, as data: what every window has, and of `shared/contract/actions.ts` what has a place in it. Pure. */
+/** The application menu template: standard items plus the page actions that specify a menu. */
 import type { MenuItemConstructorOptions } from 'electron';
 import { isShopless, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { MenuName, PageAction, PageActionId } from '../../shared/contract/actions.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** What the window shows: a shop, how to get into one, or neither, as while no workstation runs. */
+/** What the window shows: a shop, onboarding (`lobby`), or neither because no workstation is running. */
 export type Place = 'shop' | 'lobby' | 'nowhere';
 
 export type MenuOptions = Readonly<{
   platform: NodeJS.Platform;
   words: Words;
-  /** What cannot be done there is greyed out. */
+  /** Determines which actions are enabled. */
   place: Place;
-  /** Shows the window, and has its page do it. */
+  /** Shows the window and dispatches the action to the page. */
   act: (id: PageActionId) => void;
-  /** Also where no page could. */
+  /** Works even when the UI is not loaded. */
   openLogs: () => void;
 }>;
 
-/** What the usual items of a window have for themselves. */
+/** Shortcuts already used by standard items. */
 const TAKEN: ReadonlySet<string> = new Set(['CmdOrCtrl+Z']);
 const LINE = { type: 'separator' } as const;
 
-/** Where there is no menu bar, it is what gives the usual keys their meaning; the bar shows on Alt. */
+/** The menu provides the standard shortcuts even while the bar is hidden. Alt reveals the bar. */
 export function appMenu({
   platform,
   words: { t },
@@ -36,7 +36,7 @@ export function appMenu({
     label: t(`actions.names.${id}`),
     click: () => act(id),
     enabled: place === 'shop' || (place === 'lobby' && isShopless(id)),
-    // The page has the keys already, and knows when they are not meant for it: here they are shown.
+    // Display only. The page handles the shortcut, because it knows when to ignore it.
     ...(chord !== undefined && !TAKEN.has(chord) && { accelerator: chord, registerAccelerator: false }),
   });
   const own = (name: MenuName) => PAGE_ACTIONS.filter(({ menu }) => menu === name).map(item);
@@ -46,7 +46,7 @@ export function appMenu({
       ...own('file'),
       LINE,
       { label: t('actions.menu.close'), role: 'close' },
-      // macOS has it in the app's own menu.
+      // On macOS, Quit is in the app menu.
       ...(isMac
         ? []
         : [{ label: t('actions.menu.quit'), role: 'quit', accelerator: 'CommandOrControl+Q' } as const]),
@@ -90,10 +90,10 @@ export function appMenu({
   return isMac ? [macAppMenu(t), file, edit, view, go, macWindowMenu(t), help] : [file, edit, view, go, help];
 }
 
-/** The app's own menu on macOS, as every app there has it. Electron would say it in English. */
+/** The standard macOS app menu, spelled out because Electron's default is English only. */
 const macAppMenu = (t: Words['t']): MenuItemConstructorOptions => ({
   role: 'appMenu',
-  // macOS shows the app's name there, whatever it is called here.
+  // macOS ignores this label and shows the app name.
   label: 'PrintRaft',
   submenu: [
     { role: 'about', label: t('actions.names.about') },

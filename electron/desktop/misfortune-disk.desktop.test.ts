@@ -1,4 +1,4 @@
-/** The app on a disk that is slow, or neither writes nor fails. */
+/** The app on a slow or hung disk. */
 import { execFileSync } from 'node:child_process';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -15,15 +15,15 @@ import { readWindowState } from './window-state.ts';
 const SLOW_SYNC = fileURLToPath(new URL('testing/slow-sync.cjs', import.meta.url));
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
 
-/** Whoever writes to it waits for ever. */
+/** Replaces the file with a FIFO, so that writes block forever. */
 async function makeHang(file: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await rm(file, { force: true });
   execFileSync('mkfifo', [file]);
 }
 
-describe('an app whose disk is slow', () => {
-  it('keeps the place of its window before it ends', async () => {
+describe("slow disk", () => {
+  it("saves the window bounds before exiting", async () => {
     const data = await emptyPlace();
     const { app } = await startSolo(data, {
       PRINTRAFT_SYNC_MS: '150',
@@ -35,8 +35,8 @@ describe('an app whose disk is slow', () => {
   });
 });
 
-describe('an app whose disk hangs', () => {
-  it('ends all the same when it is quit, and can be started again', async () => {
+describe("hung disk", () => {
+  it("still exits on quit and can be restarted", async () => {
     const [data, disk] = [await emptyPlace(), await hangingDisk()];
     const { app, url } = await startSolo(data, {
       ...disk.setting.env,
@@ -51,7 +51,7 @@ describe('an app whose disk hangs', () => {
     await printerOf(await showsConsole((await startSolo(data)).app), 'P-1').waitFor();
   });
 
-  it('is not held by a window whose place cannot be kept, nor by a line for its log', async () => {
+  it("keeps serving while window state and log writes are blocked", async () => {
     const data = await emptyPlace();
     const { app, url } = await startSolo(data);
     await makeHang(join(data, 'desktop', 'window.json'));

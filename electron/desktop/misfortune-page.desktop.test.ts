@@ -1,4 +1,4 @@
-/** Processes that end: the page's, which comes back, and the app's own, which is started again. */
+/** Recovery from crashes and hangs in the renderer and the main process. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,7 @@ const CLOSED_EARLY = fileURLToPath(new URL('testing/closed-early.cjs', import.me
 const STUCK_LOAD = fileURLToPath(new URL('testing/stuck-load.cjs', import.meta.url));
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
 
-/** Ends the page's process as a crash does; resolves with the address of the page that was loaded then. */
+/** Crashes the renderer and resolves with the URL that loads next. */
 async function crashPage({ app }: SoloApp): Promise<string> {
   const loaded = `new Promise((resolve) => {
     const { webContents } = ${WINDOW};
@@ -27,15 +27,15 @@ async function crashPage({ app }: SoloApp): Promise<string> {
   return z.string().parse(await inMain(app, loaded));
 }
 
-describe('a page that crashes', () => {
-  it('comes back by itself, with the form as far as it was filled', async () => {
+describe("renderer crash", () => {
+  it("reloads and restores a partly filled form", async () => {
     const solo = await startSolo(await emptyPlace());
     const typed = { Manufacturer: 'Prusa', Model: 'MK4S', Note: 'half a thought' };
     const before = await showsConsole(solo.app);
     await fill(await openByButton(before, 'Add printer', 'Add printer'), typed);
     expect(await crashPage(solo)).toMatch(/^app:\/\/printraft\//);
 
-    // All but the open dialog is hidden from screen readers, by which a test finds things.
+    // The open dialog hides everything else from role-based locators.
     const page = await pageOf(solo.app);
     const dialog = dialogOf(page, 'Add printer');
     await dialog.waitFor();
@@ -44,7 +44,7 @@ describe('a page that crashes', () => {
     await page.getByRole('article').filter({ hasText: 'half a thought' }).waitFor();
   });
 
-  it('again and again says so instead, and the workstation goes on; Try again brings the console back', async () => {
+  it("shows the error page after repeated crashes, keeps serving and recovers on Try again", async () => {
     const solo = await startSolo(await emptyPlace());
     await showsConsole(solo.app);
     const came: string[] = [];
@@ -58,18 +58,18 @@ describe('a page that crashes', () => {
   });
 });
 
-describe('a page that gets lost while it loads', () => {
-  it('is loaded anew, and the app is ready then', async () => {
+describe("stalled page load", () => {
+  it("reloads the page and becomes ready", async () => {
     const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${STUCK_LOAD}` });
     await app.said(/failed to load; reloading/);
     await showsConsole(app);
   });
 });
 
-describe('a page that hangs', () => {
-  it('is loaded anew a while after somebody has clicked it', async () => {
+describe("unresponsive renderer", () => {
+  it("is reloaded after failing to handle a click", async () => {
     const { app } = await startSolo(await emptyPlace());
-    // No debugger is attached before: with one Chromium takes a page that stands for one that was stopped.
+    // Do not attach a debugger yet: Chromium would treat the hang as a breakpoint.
     const hangs = `new Promise((resolve) => {
       const { webContents } = ${WINDOW};
       webContents.once('console-message', () => {
@@ -84,7 +84,7 @@ describe('a page that hangs', () => {
   });
 });
 
-describe('a window that is closed in the moment in which it would come up', () => {
+describe("window closed just before it is first shown", () => {
   it('stays closed', async () => {
     const { app } = await startSolo(await emptyPlace(), { NODE_OPTIONS: `--require ${CLOSED_EARLY}` });
     expect(await inMain(app, 'globalThis.closed')).toBe('early');
@@ -92,8 +92,8 @@ describe('a window that is closed in the moment in which it would come up', () =
   });
 });
 
-describe('an app that ends without being asked', () => {
-  it('by kill -9 has its records, and its window where it was, when it is started again', async () => {
+describe("main process crash", () => {
+  it("restores data and window bounds after SIGKILL", async () => {
     const data = await emptyPlace();
     const first = await startSolo(data);
     await showsConsole(first.app);
@@ -101,7 +101,7 @@ describe('an app that ends without being asked', () => {
     const bounds = { x: 60, y: 50, width: 900, height: 700 };
     await inMain(first.app, `${WINDOW}.setBounds(${JSON.stringify(bounds)})`);
     const kept = join(data, 'desktop', 'window.json');
-    await until('its place is kept', async () => {
+    await until('the window bounds are saved', async () => {
       const text = await readFile(kept, 'utf8').catch(() => '');
       return text.includes('"width":900');
     });
@@ -112,12 +112,12 @@ describe('an app that ends without being asked', () => {
     expect(await inMain(again.app, `${WINDOW}.getBounds()`)).toEqual(bounds);
   });
 
-  it('by a fault in the program is gone at once, and leaves word of it', async () => {
+  it("exits and writes a crash report on an uncaught exception", async () => {
     const data = await emptyPlace();
     const { app } = await startSolo(data);
     await showsConsole(app);
-    await inMain(app, `void setTimeout(() => { throw new Error('one that nobody thought of'); })`);
+    await inMain(app, `void setTimeout(() => { throw new Error('unexpected test error'); })`);
     expect(await app.ended).toEqual({ code: 1, signal: null });
-    expect(await readFile(join(data, 'crash.txt'), 'utf8')).toContain('one that nobody thought of');
+    expect(await readFile(join(data, 'crash.txt'), 'utf8')).toContain('unexpected test error');
   });
 });

@@ -1,4 +1,4 @@
-/** What may be in the way of a start: the window gives the reason and ways out, and nothing ends in silence. */
+/** Startup and storage errors are never silent: the window shows the cause and the recovery options. */
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -9,9 +9,9 @@ import { contentsOf, emptyPlace, started } from '../testing/place.ts';
 import { isShown } from './testing/main-process.ts';
 import { choose, showsConsole, showsTrouble, startApp, startSolo } from './testing/solo-app.ts';
 
-describe('a second user of this computer, to whom the first has left no port', () => {
-  it('works in the window all the same, and reads there that REST is off', async () => {
-    // The usual ports: nobody else is in the network of this test.
+describe("default ports taken by another user", () => {
+  it("runs normally and warns that the REST API is unavailable", async () => {
+    // Default ports are safe here, because the test has its own network.
     const first = await startApp(['--data', await emptyPlace(), '--found', 'A']);
     const data = await emptyPlace();
     const second = await startApp(['--data', data, '--found', 'B']);
@@ -27,7 +27,7 @@ describe('a second user of this computer, to whom the first has left no port', (
 });
 
 describe('a data directory in a pre-release format', () => {
-  it('is refused in the window and left untouched', async () => {
+  it("shows an error and leaves the directory untouched", async () => {
     const data = await emptyPlace();
     await writeFile(join(data, 'shop.json'), '{"format":2}');
     const { app } = await startSolo(data);
@@ -37,8 +37,8 @@ describe('a data directory in a pre-release format', () => {
   });
 });
 
-describe('a data directory that another process works on', () => {
-  it('is left alone: the window names the process, and tries again until that has ended', async () => {
+describe("data directory locked by another process", () => {
+  it("names the process, and Try again succeeds once it has exited", async () => {
     const data = await emptyPlace();
     const holder = started('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
     await holder.said(/A · /);
@@ -60,7 +60,7 @@ describe('a data directory that another process works on', () => {
     await untilAdded(url, 'P-1');
   });
 
-  it('can be left by Quit', async () => {
+  it("quits without disturbing the other process", async () => {
     const data = await emptyPlace();
     const holder = started('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
     await holder.said(/A · /);
@@ -73,8 +73,8 @@ describe('a data directory that another process works on', () => {
   });
 });
 
-describe('a shop.json that is damaged', () => {
-  it('is the reason in the window, and stays as it is for whoever can mend it', async () => {
+describe("corrupt shop.json", () => {
+  it("shows the error and preserves the file for repair", async () => {
     const data = await emptyPlace();
     const path = join(data, 'shop.json');
     const before = await startSolo(data);
@@ -95,8 +95,8 @@ describe('a shop.json that is damaged', () => {
   });
 });
 
-describe('records that are gone', () => {
-  it('are the reason in the window, from where the workstation starts over and deletes nothing', async () => {
+describe("missing records", () => {
+  it("shows the error, and Start over archives the remaining data", async () => {
     const data = await emptyPlace();
     const before = await startSolo(data);
     await untilAdded(before.url, 'P-1');
@@ -113,8 +113,8 @@ describe('records that are gone', () => {
   });
 });
 
-describe('records of a newer PrintRaft', () => {
-  it('are the reason in the window, with what to do about it, and stay as they are', async () => {
+describe("data from a newer version", () => {
+  it("asks for an update and leaves the data untouched", async () => {
     const data = await emptyPlace();
     const path = join(data, 'shop.json');
     const before = await startSolo(data);
@@ -137,16 +137,16 @@ describe('records of a newer PrintRaft', () => {
     );
     expect(await readFile(path, 'utf8')).toBe(newer);
 
-    // As an update would have it: it can read what is there.
+    // Simulate an update by making the format readable again.
     await writeFile(path, ours);
     await choose(page, 'Try again');
     await printerOf(await showsConsole(page), 'P-1').waitFor();
   });
 });
 
-// File systems of a test's own.
-describe.runIf(mayMount)('a disk', () => {
-  it('that cannot be written to is the reason in the window, and nothing is touched', async () => {
+// These tests mount their own file systems.
+describe.runIf(mayMount)("disk errors", () => {
+  it("reports a read-only disk and writes nothing", async () => {
     const data = await emptyPlace();
     mount(data, 'ro,size=1m');
     const { app } = await startSolo(data);
@@ -157,7 +157,7 @@ describe.runIf(mayMount)('a disk', () => {
     expect(await app.ended).toEqual({ code: 0, signal: null });
   });
 
-  it('that is full from the first is the reason in the window, until there is room', async () => {
+  it("reports a full disk at startup and recovers once space is freed", async () => {
     const data = await emptyPlace();
     mount(data, 'size=24m');
     await fill(data);
@@ -169,7 +169,7 @@ describe.runIf(mayMount)('a disk', () => {
     await showsConsole(page);
   });
 
-  it('that becomes full at work is the reason in the window, and what was acknowledged is there afterwards', async () => {
+  it("reports a disk that fills up while running and keeps acknowledged writes", async () => {
     const data = await emptyPlace();
     mount(data, 'size=24m');
     const { app, url } = await startSolo(data);

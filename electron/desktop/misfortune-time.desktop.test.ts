@@ -1,4 +1,4 @@
-/** Time that stands still or goes backwards: a computer that sleeps, a clock that is set. */
+/** System sleep and wall-clock changes. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -10,9 +10,9 @@ import { until } from '../testing/until.ts';
 import { inMain, INSPECTED } from './testing/main-process.ts';
 import { showsConsole } from './testing/solo-app.ts';
 
-/** The app; 2 and 3 run without a window. */
+/** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
-/** Longer than any timeout of an election, of a link or of a viewer. */
+/** Longer than every election, transport and client timeout. */
 const ASLEEP_MS = 15_000;
 const DAY_MS = 86_400_000;
 const CLOCK = fileURLToPath(new URL('testing/shifted-clock.cjs', import.meta.url));
@@ -28,9 +28,9 @@ beforeAll(async () => {
 });
 afterAll(() => shop.stopAll());
 
-/** Kills whoever leads, until the app was elected. */
+/** Restarts the leader until the app is elected. */
 async function untilAppLeads(): Promise<void> {
-  // Each of the two that are left is as likely to win.
+  // The two remaining nodes are equally likely to win.
   for (let tries = 0; tries < 30; tries += 1) {
     const leader = await shop.untilLed();
     if (leader === APP) return;
@@ -39,13 +39,13 @@ async function untilAppLeads(): Promise<void> {
   throw new Error('the app was never elected');
 }
 
-describe('a workstation that sleeps while it leads', () => {
-  it('is replaced by the others, and shows what changed meanwhile once it wakes', async () => {
+describe("leader goes to sleep", () => {
+  it("is replaced, then catches up after waking", async () => {
     await untilAppLeads();
     const page = await showsConsole(shop.app(APP));
     shop.signal(APP, 'SIGSTOP');
     const asleep = delay(ASLEEP_MS);
-    // Only another leader takes it.
+    // This write needs a new leader.
     await untilAdded(shop.url(2), 'while-it-slept');
     await asleep;
     const leader = await shop.untilLed();
@@ -54,14 +54,14 @@ describe('a workstation that sleeps while it leads', () => {
     await printerOf(page, 'while-it-slept').waitFor();
     await untilAdded(shop.url(APP), 'after-it-woke');
     for (const number of shop.numbers) await shows(number, 'after-it-woke');
-    // It woke as a follower and disturbed nobody (dissertation §9.6, pre-votes).
+    // It rejoined as a follower without disrupting the cluster (pre-vote, dissertation §9.6).
     expect(await shop.untilLed()).toBe(leader);
     expect(shop.isRunning(APP)).toBe(true);
   });
 });
 
-describe('a clock that is set back by a day while its workstation leads', () => {
-  it('breaks nothing: it leads on, and its writes are taken and shown everywhere', async () => {
+describe("leader clock set back by a day", () => {
+  it("keeps leading and replicating writes", async () => {
     await untilAppLeads();
     const page = await showsConsole(shop.app(APP));
     await inMain(shop.app(APP), `globalThis.clockOffMs = ${-DAY_MS}`);
@@ -73,7 +73,7 @@ describe('a clock that is set back by a day while its workstation leads', () => 
     expect(await shop.untilLed()).toBe(APP);
   });
 
-  it('and is set right again', async () => {
+  it("keeps working after the clock is corrected", async () => {
     const page = await showsConsole(shop.app(APP));
     await inMain(shop.app(APP), 'globalThis.clockOffMs = 0');
     await untilAdded(shop.url(3), 'right-again');

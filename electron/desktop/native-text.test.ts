@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asLabel, oneLine } from './native-text.ts';
 
-describe('text that others chose', () => {
+describe("untrusted text in native UI", () => {
   const any = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme', maxLength: 60 }));
 
   it('becomes one well-formed line of bounded length, without controls or markup', () => {
@@ -18,26 +18,26 @@ describe('text that others chose', () => {
     );
   });
 
-  it('is as it was where nothing is wrong with it', () => {
+  it("leaves safe text unchanged", () => {
     expect(oneLine('Ada’s Laser-PC & Co_1', 40)).toBe('Ada’s Laser-PC & Co_1');
   });
 
-  it('is cut between characters as people see them', () => {
+  it("truncates at grapheme boundaries", () => {
     expect(oneLine('abcdef', 4)).toBe('abc…');
     expect(oneLine('ab👩‍🔧cd', 6)).toBe('ab…');
   });
 
-  it('cannot turn around or break the sentence that it stands in', () => {
+  it("removes bidi overrides and line breaks", () => {
     expect(oneLine('a\u202egnp.exe\r\nb\u0000', 40)).toBe('a gnp.exe b');
   });
 
-  it('keeps a name together that runs from right to left, and nothing that only looks like that', () => {
+  it("keeps balanced bidi isolates and removes unbalanced ones", () => {
     expect(oneLine('\u2068שלום\u2069 (J-1)', 40)).toBe('\u2068שלום\u2069 (J-1)');
     expect(oneLine('a\u2069b\u2068', 40)).toBe('ab');
     expect(oneLine('\u2068שלום\u2069 (J-1)', 5)).toBe('שלו…');
   });
 
-  it('keeps its ampersands in a menu', () => {
+  it("escapes ampersands in menu labels", () => {
     expect(asLabel('Tom & Jerry && Co')).toBe('Tom && Jerry &&&& Co');
   });
 });

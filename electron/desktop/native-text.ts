@@ -1,15 +1,15 @@
-/** Text that others chose, made fit for a desktop's own menus, tooltips and notifications. */
+/** Sanitises untrusted text for native menus, tooltips and notifications. */
 import { areIsolatesWhole, withoutIsolates } from '../../shared/words/isolate.ts';
 
-/** Controls, line ends and bidirectional overrides: a name must not lie about itself, nor break a line. */
+/** Control characters, line breaks and bidi overrides, which could spoof a name or break the layout. */
 const UNFIT = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066\u2067]+/gu;
 
-/** Marks around names that run from right to left, unless something is wrong with them. */
+/** Keeps the isolates around right-to-left names only if they are balanced. */
 const withWhole = (text: string) => (areIsolatesWhole(text) ? text : withoutIsolates(text));
 
 /**
- * One line of at most `most` UTF-16 units, never half a character. Angle brackets become look-alikes,
- * because some Linux desktops read tooltips and notifications as markup.
+ * Returns a single line of at most `maxLength` UTF-16 units, cut at a grapheme boundary. Angle brackets
+ * become look-alikes, because some Linux desktops parse tooltips and notifications as markup.
  */
 export function oneLine(text: string, most: number): string {
   const line = withWhole(text.toWellFormed())
@@ -27,7 +27,7 @@ export function oneLine(text: string, most: number): string {
   return withWhole(`${kept.trimEnd()}…`);
 }
 
-/** As a menu's label: a lone `&` would vanish and underline what follows. (Electron cares for `_` itself.) */
+/** Escapes `&`, which marks a mnemonic in menu labels. Electron escapes `_` itself. */
 export function asLabel(text: string): string {
   return text.replaceAll('&', '&&');
 }

@@ -1,4 +1,4 @@
-/** Notifications as the desktop gets them: over D-Bus, from the app whose window nobody looks at. */
+/** Notifications received over D-Bus while the app's window is closed. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
@@ -10,7 +10,7 @@ import { NotificationService } from './testing/notification-service.ts';
 import { startSessionBus } from './testing/session-bus.ts';
 import type { SessionBus } from './testing/session-bus.ts';
 
-/** The app; 2 and 3 run without a window. */
+/** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
 
 let bus: SessionBus;
@@ -29,7 +29,7 @@ beforeAll(async () => {
   await shop.startAll();
   await shop.untilLed();
   const process = shop.process(APP);
-  if (!(process instanceof RunningApp)) throw new Error('workstation 1 is no app');
+  if (!(process instanceof RunningApp)) throw new Error('workstation 1 is not a desktop app');
   app = process;
   await closeWindow(app);
 });
@@ -38,7 +38,7 @@ afterAll(async () => {
   await bus.stop();
 });
 
-it('tells of a print that another workstation called finished, and of the spool that it left low', async () => {
+it("notifies of a print finished on another workstation and the resulting low spool", async () => {
   await finishPrint(shop.url(2));
 
   const finished = await desktop.titled('Print finished');
@@ -47,14 +47,14 @@ it('tells of a print that another workstation called finished, and of the spool 
   expect(low.body).toMatch(/^S-0001.*: 50 g of 1000 g left$/);
 });
 
-it('a click on it brings the window back', async () => {
+it("shows the window when a notification is clicked", async () => {
   expect(await isShown(app)).toBe(false);
   desktop.click(await desktop.titled('Print finished'));
   await until('the window', () => isShown(app));
   await closeWindow(app);
 });
 
-it('tells that nothing can be changed and who is missing, and later that it can be again', async () => {
+it("notifies when quorum is lost, naming the missing workstations, and when it returns", async () => {
   await Promise.all([shop.kill(2), shop.kill(3)]);
   const lost = await desktop.titled('Read-only');
   expect(lost.body).toContain('Workstation 2');

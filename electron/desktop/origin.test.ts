@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CONSOLE_URL, isConsole, mayLoad } from './origin.ts';
 
-describe('the console', () => {
-  it.each([CONSOLE_URL, `${CONSOLE_URL}#/jobs`, 'app://printraft/other.html'])('is at %s', (url) => {
+describe("isUiUrl", () => {
+  it.each([CONSOLE_URL, `${CONSOLE_URL}#/jobs`, 'app://printraft/other.html'])("accepts %s", (url) => {
     expect(isConsole(url)).toBe(true);
   });
 
@@ -19,18 +19,18 @@ describe('the console', () => {
     'file:///app/printraft/index.html',
     'blob:app://printraft/6e2f',
     'data:text/html,app://printraft/',
-  ])('is not at “%s”', (url) => {
+  ])("rejects “%s”", (url) => {
     expect(isConsole(url)).toBe(false);
   });
 });
 
-describe('a page', () => {
+describe("isAllowedResource", () => {
   it.each([
     CONSOLE_URL,
     'app://printraft/assets/index.js',
     'data:image/png;base64,AA==',
     'devtools://devtools/x.js',
-  ])('may load %s', (url) => expect(mayLoad(url)).toBe(true));
+  ])("allows %s", (url) => expect(mayLoad(url)).toBe(true));
 
   it.each([
     'http://127.0.0.1:7100/',
@@ -42,5 +42,5 @@ describe('a page', () => {
     'chrome://gpu',
     'filesystem:app://printraft/',
     'nonsense',
-  ])('may not load %s', (url) => expect(mayLoad(url)).toBe(false));
+  ])("blocks %s", (url) => expect(mayLoad(url)).toBe(false));
 });

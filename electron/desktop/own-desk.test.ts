@@ -24,7 +24,7 @@ function desk(words = ENGLISH, now = () => 0) {
   return { ask, ...does };
 }
 
-it('tells how everything is', async () => {
+it("returns the current state", async () => {
   expect(await desk().ask({ ask: 'look' })).toEqual({
     settings: USUAL_SETTINGS,
     startAtLogin: { on: true, fixed: false, sentence: null },
@@ -34,7 +34,7 @@ it('tells how everything is', async () => {
   });
 });
 
-it('does what is asked, each by its own', async () => {
+it("routes each request to its service", async () => {
   const { ask, change, set, copyDiagnosis, openLogs } = desk();
   await ask({ ask: 'change', change: { language: 'de' } });
   await ask({ ask: 'startAtLogin', on: false });
@@ -47,7 +47,7 @@ it('does what is asked, each by its own', async () => {
   expect(openLogs).toHaveBeenCalledOnce();
 });
 
-it('says what went wrong, in the language that is spoken', async () => {
+it("reports errors in the current language", async () => {
   const english = desk();
   english.change.mockRejectedValue(full);
   expect((await english.ask({ ask: 'change', change: { language: 'de' } })).problem).toBe(
@@ -60,7 +60,7 @@ it('says what went wrong, in the language that is spoken', async () => {
   );
 });
 
-it('does not as often as a page may ask that is in somebody else’s hands', async () => {
+it("rate-limits actions", async () => {
   let time = 0;
   const { ask, openLogs } = desk(ENGLISH, () => time);
   for (let n = 0; n < 100; n += 1) await ask({ ask: 'openLogs' });

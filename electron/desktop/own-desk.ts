@@ -1,4 +1,4 @@
-/** Answers what the window asks about its own app: what is set on this computer, and what is told of it. */
+/** Handles renderer requests for desktop settings, start at login, logs and diagnostics. */
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Logger } from '../logging/logger.ts';
@@ -10,30 +10,30 @@ export type OwnDeskOptions = Readonly<{
   settings: Settings;
   words: () => Words;
   login: Login;
-  /** BCP 47 tags of the system, the dearest first. */
+  /** The system's BCP 47 tags, most preferred first. */
   languages: () => readonly string[];
   about: DesktopTold['about'];
-  /** Puts the diagnosis onto the clipboard. */
+  /** Copies the diagnostics report to the clipboard. */
   copyDiagnosis: () => Promise<void>;
-  /** Shows the folder of the logs. */
+  /** Opens the log folder. */
   openLogs: () => Promise<void>;
   log: Logger;
-  /** Milliseconds of a clock that never goes back. */
+  /** Monotonic time in ms. */
   now?: () => number;
 }>;
 
-/** Deeds within a minute: more than anybody wants, and few enough to get at the menu in between. */
+/** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const PER_MINUTE = 30;
 const MINUTE_MS = 60_000;
 
 type Deed = 'kept' | 'login' | 'copy' | 'open';
 
-/** Something is in the way that the system says in words of its own. */
+/** An error whose message comes from the OS and is shown verbatim. */
 export class SystemSaid extends Error {
-  override readonly name = 'SystemSaid';
+  override readonly name = 'OsError';
 }
 
-/** @returns answers; never rejects */
+/** @returns a request handler that never rejects */
 export function createOwnDesk(options: OwnDeskOptions): (asked: DesktopParams) => Promise<DesktopTold> {
   const { settings, words, login, languages, about, log, now = () => performance.now() } = options;
   let done: number[] = [];
@@ -55,7 +55,7 @@ export function createOwnDesk(options: OwnDeskOptions): (asked: DesktopParams) =
     const deed = deeds(asked);
     if (deed === null) return null;
     const [what, work] = deed;
-    // A page in somebody else's hands could open windows without end.
+    // A compromised renderer could otherwise open any number of windows.
     done = done.filter((at) => now() - at < MINUTE_MS);
     if (done.length >= PER_MINUTE) return words().t('settings.problem.tooOften');
     done.push(now());

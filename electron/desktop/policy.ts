@@ -1,15 +1,14 @@
 /**
- * What no page of the app may do, whoever wrote the script that runs in it (Electron's security
- * checklist, docs/tutorial/security.md): ask for a permission, reach the network, leave, open a window,
- * download, attach a webview.
+ * Restrictions on every page, following Electron's security checklist: no permissions, network access,
+ * navigation, new windows, downloads or webviews.
  */
 import type { Session, WebContents } from 'electron';
 import { mayLoad } from './origin.ts';
 
-/** Where breaches are told: one sentence each. */
+/** Reports a policy violation. The text completes the sentence "The renderer …". */
 export type Breach = (what: string) => void;
 
-/** Forbids for all pages of a session. */
+/** Applies the restrictions that cover a whole session. */
 export function secureSession(session: Session, breach: Breach): void {
   session.setPermissionRequestHandler((_contents, permission, decide) => {
     breach(`asked for the permission "${permission}"`);
@@ -30,14 +29,17 @@ export function secureSession(session: Session, breach: Breach): void {
   session.setSpellCheckerEnabled(false);
 }
 
-/** Forbids for one page. `navigates` is asked first and may take a navigation as a click of its own. */
+/**
+ * Applies the per-page restrictions. `handleNavigation` may return true to treat a blocked navigation as an
+ * action instead of a violation.
+ */
 export function secureContents(
   contents: WebContents,
   breach: Breach,
   navigates: (url: string) => boolean = () => false,
 ): void {
   contents.on('will-navigate', (event) => {
-    // A page may load itself anew: it does for a workstation of another build.
+    // Allow reloads: the UI reloads when the workstation's build differs from its own.
     if (event.url === contents.mainFrame.url) return;
     event.preventDefault();
     if (!navigates(event.url)) breach(`tried to go to ${event.url.slice(0, 200)}`);
@@ -48,7 +50,7 @@ export function secureContents(
     breach(`tried to show ${event.url.slice(0, 200)} in a frame`);
   });
   contents.on('will-redirect', (event) => event.preventDefault());
-  // What is unsaved is kept as a draft: a page has no say in whether it ends.
+  // Unsaved input is kept as a draft, so the page may not block unloading.
   contents.on('will-prevent-unload', (event) => event.preventDefault());
   contents.on('will-attach-webview', (event) => {
     event.preventDefault();

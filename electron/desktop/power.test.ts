@@ -9,8 +9,8 @@ function computer(node: () => Promise<Sleeper> | null) {
   return { power, said };
 }
 
-describe('a computer with a window', () => {
-  it('tells the workstation before it sleeps, and once it is back', async () => {
+describe("watchPowerEvents", () => {
+  it("forwards suspend and resume to the workstation", async () => {
     const told: string[] = [];
     const node = { sleep: () => told.push('sleep'), wake: () => told.push('wake') };
     const { power } = computer(() => Promise.resolve(node));
@@ -21,14 +21,14 @@ describe('a computer with a window', () => {
     expect(told).toEqual(['sleep', 'wake']);
   });
 
-  it('holds its shutdown until the workstation has gone in good order', () => {
+  it("delays system shutdown to quit gracefully", () => {
     const { power, said } = computer(() => null);
     let held = false;
     power.emit('shutdown', { preventDefault: () => (held = true) });
     expect([held, said]).toEqual([true, ['quit']]);
   });
 
-  it('says nothing to a workstation that is not running', async () => {
+  it("ignores events if no workstation is running", async () => {
     const { power } = computer(() => null);
     power.emit('suspend');
     const failed = computer(() => Promise.reject(new Error('it did not start')));

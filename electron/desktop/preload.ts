@@ -1,18 +1,18 @@
-/** Runs before the page, sandboxed: the only piece of the app that sees both Electron's IPC and the page. */
+/** The sandboxed preload script: the only code with access to both Electron's IPC and the page. */
 import { contextBridge, ipcRenderer } from 'electron';
 import { BRIDGE, CHANNELS, TAKEN_EVERY } from '../../shared/contract/bridge.ts';
 import type { Bridge } from '../../shared/contract/bridge.ts';
 import { MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 
-/** Names the session whose texts are wanted: those of an earlier one, or of the page before, may still arrive. */
+/** The current session ID. Messages for an earlier session or page may still arrive. */
 let session = '';
 let listener: ((text: string) => void) | null = null;
 let taken = 0;
 let told = 0;
 
 /**
- * What a page keeps (drafts, what waits for its answer) Chromium writes seconds later, or a minute where it was much:
- * too late where the app is killed. The app has it written sooner, once it has come out of the page's process.
+ * Chromium delays writing local storage (drafts, pending commands) by up to a minute, which loses data if the
+ * app is killed. A flush is requested after this delay, which lets the data leave the renderer process first.
  */
 const KEEP_MS = 250;
 let keeping: ReturnType<typeof setTimeout> | null = null;
@@ -36,7 +36,7 @@ ipcRenderer.on(CHANNELS.text, (_event, of: string, text: string) => {
 
 contextBridge.exposeInMainWorld(BRIDGE, {
   send(text) {
-    // The main process would have to take it in whole before it could refuse it.
+    // Check here, because the main process can reject a message only after receiving all of it.
     if (typeof text === 'string' && text.length <= MAX_TEXT_LENGTH) {
       ipcRenderer.send(CHANNELS.send, session, text);
       keepSoon();

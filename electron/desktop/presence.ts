@@ -1,4 +1,4 @@
-/** What shows of the app outside its window: the tray's icon and notifications. */
+/** Status shown outside the window: the tray icon and notifications. */
 import { join } from 'node:path';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import type { Words } from '../../shared/words/words.ts';
@@ -14,31 +14,30 @@ import { failedView, startingView, type TrayView } from './tray/model.ts';
 import { openTray } from './tray/tray.ts';
 
 export type PresenceOptions = Readonly<{
-  /** The folder of icons that the build draws. */
+  /** Directory of the generated icons. */
   icons: string;
   show: () => void;
   quit: () => void;
-  /** Shows the window, and has its page do it. */
+  /** Shows the window and dispatches the action to the page. */
   act: (id: PageActionId) => void;
-  /** Somebody has the window before them: it has the focus and shows the console. */
+  /** Whether the window has focus. */
   isWatched: () => boolean;
   settings: Pick<Settings, 'now'>;
-  /** What is told is told in this language. */
   speaker: Speaker;
   log: Logger;
 }>;
 
 export type Presence = Readonly<{
-  /** The workstation is being started. */
+  /** Shows the starting state. */
   starting: () => void;
-  /** Tells of this workstation from here on, and of no other. */
+  /** Tracks this workstation, replacing any previous one. */
   follow: (workstation: Workstation) => void;
-  /** There is no workstation, for this reason. */
+  /** Shows why no workstation is running. */
   failed: (sentence: (words: Words) => string) => void;
   close: () => void;
 }>;
 
-/** Puts up the icon, which says *starting* at first. Call once Electron is ready. Never throws. */
+/** Creates the tray icon in the starting state. Call once Electron is ready. Never throws. */
 export function openPresence(options: PresenceOptions): Presence {
   const { icons, show, quit, act, isWatched, settings, speaker, log } = options;
   const tray = openTray({
@@ -49,11 +48,11 @@ export function openPresence(options: PresenceOptions): Presence {
     act: { show, quit, newJob: () => act('newJob'), wall: () => act('wall') },
     log,
   });
-  // macOS and Windows put the app's own icon beside a notification.
+  // macOS and Windows add the app icon to notifications themselves.
   const icon = process.platform === 'linux' ? { icon: join(icons, 'app', '64x64.png') } : {};
   const notify = createNotifier({ kit: notifierKit, ...icon, show, log });
   let stops: readonly (() => void)[] = [];
-  /** Has the tray say how things are; said anew in another language. */
+  /** Starts updating the tray and returns a cleanup function. Called again when the language changes. */
   let tell: () => () => void = () => () => undefined;
   let untell = tell();
   const leave = () => {

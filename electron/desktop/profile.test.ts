@@ -12,8 +12,8 @@ function forThisStart(profile: string): void {
   expect(readdirSync(profile)).toEqual([]);
 }
 
-describe("Electron's own folder", () => {
-  it('lies in the data directory, for its user alone, and is left as it is', async () => {
+describe("ensureProfileDir", () => {
+  it("creates a private folder in the data directory and preserves its contents", async () => {
     const data = await emptyPlace();
     const profile = profileIn(data);
     expect(profile).toBe(join(data, 'desktop'));
@@ -23,13 +23,13 @@ describe("Electron's own folder", () => {
     expect(readdirSync(profile)).toEqual(['kept']);
   });
 
-  it('is one for this start where a file is in its place', async () => {
+  it("falls back to a temporary folder if the path is a file", async () => {
     const data = await emptyPlace();
     writeFileSync(join(data, 'desktop'), 'a file');
     forThisStart(profileIn(data));
   });
 
-  it.runIf(mayMount)('is one for this start on a disk without room', async () => {
+  it.runIf(mayMount)("falls back to a temporary folder if the disk is full", async () => {
     const data = await emptyPlace();
     mount(data, 'size=1m');
     await fill(data);

@@ -1,9 +1,9 @@
-/** Where Electron keeps what is its own: caches, the form drafts of the window. */
+/** Electron's profile directory, which holds caches and form drafts. */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** More than Chromium writes before there is a window. */
+/** More than Chromium writes before the window opens. */
 const ROOM = 256 * 1024;
 
 /**
@@ -21,15 +21,15 @@ export function temporaryProfileRoot(directory: string): string {
 }
 
 /**
- * The folder for it in a data directory, made if it is missing. Where nothing can be written there (a
- * read-only or full disk, somebody else's folder), one that lasts as long as this start: without it there
- * would be no window to say why.
+ * Returns the profile folder in a data directory, creating it if needed. Falls back to a temporary folder if
+ * it is not writable (read-only or full disk, wrong owner), so that a window can still open and show the
+ * error.
  */
 export function profileIn(directory: string): string {
   const profile = join(directory, 'desktop');
   try {
     mkdirSync(profile, { recursive: true, mode: 0o700 });
-    // Written and not only asked for: permissions know of no full disk.
+    // A permission check would not detect a full disk.
     const probe = join(profile, `probe-${process.pid}`);
     try {
       writeFileSync(probe, Buffer.alloc(ROOM));

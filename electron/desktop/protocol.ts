@@ -1,9 +1,9 @@
-/** The `app://` scheme: the console's files and the page of troubles, and nothing else of this computer. */
+/** The `app://` scheme, which serves only the UI files and the error page. */
 import { readFile } from 'node:fs/promises';
 import type { Asset } from './assets.ts';
 import { CONSOLE_HOST, TROUBLE_HOST } from './origin.ts';
 
-/** Styles may be inline: the console's dialogs set them at run time. The page speaks to nobody: IPC needs no `connect-src`. */
+/** Inline styles are allowed because dialogs set them at run time. IPC needs no `connect-src`. */
 const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -24,13 +24,14 @@ const HEADERS = {
   'referrer-policy': 'no-referrer',
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
-  // The files change with the program only, and the disk that they lie on is this one.
+  // The files are local, so caching gains nothing.
   'cache-control': 'no-store',
 };
 
 /**
- * Answers requests for `app://`.
- * @param assets returns the console's files; the page of troubles is what `trouble` returns, complete HTML
+ * Handles `app://` requests.
+ * @param assets returns the UI files
+ * @param errorPage returns the complete HTML of the error page
  */
 export function answerFrom(
   assets: () => ReadonlyMap<string, Asset>,

@@ -1,28 +1,27 @@
-/** How the app ends: in good order where that takes a moment, and all the same where it does not. */
+/** Graceful shutdown, with a forced exit if it takes too long. */
 import { app } from 'electron';
 import { abandonDisk, DISK_WAIT_MS, waitsForDisk } from '../disk-wait.ts';
 import type { Logger } from '../logging/logger.ts';
 
-/** How long the workstation may take to stop, unless it is the disk that it waits for. */
+/** Time allowed for the workstation to stop, extended while disk I/O is pending. */
 const STOP_MS = 2_500;
-/** How often it is looked whether the disk has answered. */
 const LOOK_MS = 10;
 
-/** Whether the app is on its way out, so that nothing is opened any more. */
+/** Set once quitting starts, so that nothing new is opened. */
 export type Ending = { begun: boolean };
 
 export type QuitSteps = Readonly<{
   /**
-   * Ends the window; resolves when its place is on the disk. That write is what shows a disk that hangs: Chromium's
-   * threads wait for the same one, and cannot be asked.
+   * Closes the window and resolves once its bounds are on disk. That write also detects a hung disk, which
+   * would block Chromium's threads in a way we cannot observe.
    */
   closeWindow: () => Promise<void>;
-  /** Resolves when nothing of the workstation runs any more. */
+  /** Resolves once the workstation has fully stopped. */
   stop: () => Promise<void>;
   log: Logger;
 }>;
 
-/** From now on a signal quits the app, and quitting takes these steps. */
+/** Quits on termination signals and runs the given steps on quit. */
 export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => app.quit());
   let closed = Promise.resolve();
@@ -36,7 +35,7 @@ export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps
   let stopping = false;
   app.on('will-quit', (event) => {
     event.preventDefault();
-    // A terminal and npm each send their signal: the second must not cut off what the first began.
+    // Both the terminal and npm send a signal; the second must not interrupt the shutdown.
     if (stopping) return;
     stopping = true;
     // This event may come from within `closeWindow`, before `closed` is set.
@@ -46,7 +45,7 @@ export function followQuit(ending: Ending, { closeWindow, stop, log }: QuitSteps
   });
 }
 
-/** As soon as nothing waits for the disk: while `app.exit` waits for it, no timer fires any more. */
+/** Waits for pending disk I/O first, because no timer can fire while `app.exit` blocks on it. */
 function exitBehindDisk(): void {
   if (waitsForDisk()) setTimeout(exitBehindDisk, LOOK_MS);
   else app.exit(0);

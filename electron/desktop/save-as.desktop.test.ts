@@ -1,4 +1,4 @@
-/** The shop's records as files, from the app's own window: its user says where, and its page decides nothing. */
+/** Import and export in the desktop app. Only the user, never the renderer, chooses where a file is saved. */
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** A hand at the system's dialog, which no test can press: it chooses that name, or (null) cancels. */
+/** Stubs the native save dialog to choose `name`, or to cancel if it is null. */
 async function hand(name: string | null): Promise<void> {
   const chosen =
     name === null ? { canceled: true, filePath: '' } : { canceled: false, filePath: join(folder, name) };
@@ -46,7 +46,7 @@ const there = (name: string) =>
 
 beforeEach(async () => {
   page = await pageOf(victim.app);
-  // As a window that has just been opened.
+  // Reset to the state of a newly opened window.
   await page.evaluate(() => {
     sessionStorage.clear();
     history.replaceState(null, '', location.pathname);
@@ -62,8 +62,8 @@ async function fromMenu(item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
-describe('in the app', () => {
-  it('a file comes in', async () => {
+describe("import and export", () => {
+  it("imports a file", async () => {
     await page.getByRole('button', { name: 'Import…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Import' });
     const file = join(folder, 'mine.csv');
@@ -76,7 +76,7 @@ describe('in the app', () => {
     await page.getByRole('article', { name: 'Printer P1' }).waitFor();
   });
 
-  it('a file of the greatest size comes through the door, as often as somebody looks at it', async () => {
+  it("previews a maximum-size file repeatedly within the IPC limits", async () => {
     await fromMenu('Import…');
     const dialog = page.getByRole('dialog', { name: 'Import' });
     const rows = `,,${'x'.repeat(400)}\n`.repeat(10_000);
@@ -90,18 +90,18 @@ describe('in the app', () => {
     await victim.serves();
   });
 
-  it('every export goes where its user says, and nowhere else', async () => {
+  it("writes each export only to the chosen path", async () => {
     await hand('wall.csv');
     await goTo('Printers');
     await fromMenu('Export as CSV');
     expect(await there('wall.csv')).toMatch(/^\uFEFFID,Maker,Model[^]*\r\nP1,Prusa,MK4S,/);
     expect((await asked())[0]).toMatch(/[\\/]printers\.csv$/);
 
-    await hand('deeds.csv');
+    await hand('history.csv');
     await goTo('Activity');
     await page.getByText('added printer P1').waitFor();
     await fromMenu('Export as CSV');
-    expect(await there('deeds.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
+    expect(await there('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
 
     await hand('all.json');
     await goTo('Shop');
@@ -110,12 +110,12 @@ describe('in the app', () => {
     expect((await readdir(folder)).filter((name) => name.endsWith('.part'))).toEqual([]);
   });
 
-  it('a cancelled dialog writes nothing, and what cannot be written is said', async () => {
+  it("writes nothing on cancel and reports write errors", async () => {
     const before = await readdir(folder);
     await hand(null);
     await goTo('Printers');
     await fromMenu('Export as CSV');
-    await until('somebody was asked', async () => (await asked()).length === 1);
+    await until('the dialog was shown', async () => (await asked()).length === 1);
     expect(await readdir(folder)).toEqual(before);
     await hand(join('gone', 'wall.csv'));
     await fromMenu('Export as CSV');
@@ -123,7 +123,7 @@ describe('in the app', () => {
   });
 });
 
-describe('a page in somebody else’s hands', () => {
+describe("compromised renderer", () => {
   const send = (params: object) =>
     page.evaluate(
       (text) => {
@@ -132,14 +132,14 @@ describe('a page in somebody else’s hands', () => {
       JSON.stringify({ id: 900, request: 'save', params }),
     );
 
-  it('writes no program by an export, and nothing in the place of another file', async () => {
+  it("cannot export an executable or overwrite another file", async () => {
     await writeFile(join(folder, 'run.sh.csv'), 'mine');
     await hand('run.sh');
     await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
-    await until('somebody was asked', async () => (await asked()).length === 1);
+    await until('the dialog was shown', async () => (await asked()).length === 1);
     await hand('start.sh');
-    // While the first one is being refused, nobody is asked.
-    await until('somebody was asked again', async () => {
+    // No dialog opens until the first request has been rejected.
+    await until('the dialog was shown again', async () => {
       await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
       return (await asked()).length > 0;
     });
@@ -148,22 +148,22 @@ describe('a page in somebody else’s hands', () => {
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('mine');
   });
 
-  it('says no place and no name of its own', async () => {
+  it("cannot choose the path or file name", async () => {
     await hand('no.csv');
     await send({ what: '../../etc/passwd' });
     await send({ what: 'printers', path: join(folder, 'no.csv'), name: 'x.sh' });
-    await until('somebody was asked', async () => (await asked()).length > 0);
+    await until('the dialog was shown', async () => (await asked()).length > 0);
     expect(await asked()).toEqual([expect.stringMatching(/[\\/]printers\.csv$/)]);
   });
 
-  it('still downloads nothing', async () => {
+  it("cannot start a download", async () => {
     await page.evaluate(
       `Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['x'])), download: 'x.csv' }).click()`,
     );
     await victim.tells('started a download of blob:app://printraft/');
   });
 
-  it('has the user asked no more than ten times in a minute', async () => {
+  it("cannot open more than ten dialogs a minute", async () => {
     await hand(null);
     for (let n = 0; n < 20; n += 1) await send({ what: 'printers' });
     await victim.tells('requested unsolicited file saves');

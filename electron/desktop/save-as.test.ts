@@ -31,8 +31,8 @@ const saveAs = () =>
   });
 const file = (...parts: string[]) => ({ name: 'printers.csv', parts });
 
-describe('a file', () => {
-  it('is written where the user says, whole', async () => {
+describe("saving a file", () => {
+  it("writes the whole file to the chosen path", async () => {
     const saved = await saveAs()(file('ID,', 'Maker\r\n', 'x'.repeat(100_000)));
     expect(ask).toHaveBeenCalledWith('printers.csv');
     expect(saved).toEqual({ outcome: 'saved', name: 'mine.csv' });
@@ -40,13 +40,13 @@ describe('a file', () => {
     expect(await readdir(folder)).toEqual(['mine.csv']);
   });
 
-  it('is not written where nobody wants it', async () => {
+  it("writes nothing if the dialog is cancelled", async () => {
     place = null;
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'dismissed' });
     expect(await readdir(folder)).toEqual([]);
   });
 
-  it('is a table, whatever it was called, and takes nobody’s place unasked', async () => {
+  it("enforces the extension and never overwrites without confirmation", async () => {
     place = join(folder, 'run.sh');
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'saved', name: 'run.sh.csv' });
     expect(await saveAs()(file('y'))).toMatchObject({
@@ -55,7 +55,7 @@ describe('a file', () => {
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('x');
   });
 
-  it('that fails half way leaves what was there as it was, and says why', async () => {
+  it("keeps the existing file and reports the error if writing fails midway", async () => {
     await writeFile(join(folder, 'mine.csv'), 'of yesterday');
     const parts = (function* () {
       yield 'x'.repeat(50_000);
@@ -67,7 +67,7 @@ describe('a file', () => {
     expect(await readFile(join(folder, 'mine.csv'), 'utf8')).toBe('of yesterday');
   });
 
-  it('for a folder that is gone says so', async () => {
+  it("reports a missing folder", async () => {
     place = join(folder, 'gone', 'mine.csv');
     expect(await saveAs()(file('x'))).toMatchObject({
       sentence: 'Not saved: the file or folder does not exist.',
@@ -75,15 +75,15 @@ describe('a file', () => {
   });
 });
 
-describe('a page that asks', () => {
-  it('twice at once gets one dialog', async () => {
+describe("dialog limits", () => {
+  it("opens one dialog for concurrent requests", async () => {
     const save = saveAs();
     const [first, second] = await Promise.all([save(file('x')), save(file('y'))]);
     expect([first.outcome, second.outcome]).toEqual(['saved', 'failed']);
     expect(ask).toHaveBeenCalledTimes(1);
   });
 
-  it('without end gets no more for a minute, and it is told', async () => {
+  it("rejects and reports requests over the per-minute limit", async () => {
     place = null;
     const save = saveAs();
     for (let n = 0; n < 12; n += 1) await save(file('x'));
@@ -93,7 +93,7 @@ describe('a page that asks', () => {
     expect(await save(file('x'))).toEqual({ outcome: 'dismissed' });
   });
 
-  it('in a window that nobody sees gets none', async () => {
+  it("opens no dialog while the window is hidden", async () => {
     shown = false;
     expect((await saveAs()(file('x'))).outcome).toBe('failed');
     expect(ask).not.toHaveBeenCalled();

@@ -1,6 +1,6 @@
 /**
- * Keeps the shop's records as a file where the user says, by the system's own dialog. What is in it comes from the main
- * process, and the place from the user: the page says only which records.
+ * Saves an export using the native dialog. The renderer only selects the records: the main process produces
+ * the content and the user chooses the path.
  */
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
@@ -12,29 +12,29 @@ import { openBeside } from '../write-beside.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { fileTrouble } from '../file-trouble.ts';
 
-/** Asks the user for a place; null where nobody wants one. */
+/** Resolves with the chosen path, or null if cancelled. */
 export type AskForPlace = (usualName: string) => Promise<string | null>;
 
 export type SaveAsOptions = Readonly<{
-  /** In which language what went wrong is said. */
+  /** Returns the translator for error messages. */
   words: () => Words;
   ask: AskForPlace;
-  /** Whether somebody looks at the window. */
+  /** Whether the window is visible. */
   isShown: () => boolean;
-  /** A page that asks as nobody would. */
+  /** Called for requests that a user is unlikely to have made. */
   breach: (what: string) => void;
   log: Logger;
-  /** Milliseconds of a clock that never goes back. */
+  /** Monotonic time in ms. */
   now?: () => number;
 }>;
 
-/** Dialogs within a minute: more than anybody wants, and few enough to get at the menu in between. */
+/** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const PER_MINUTE = 10;
 const MINUTE_MS = 60_000;
 
 const failed = (sentence: string): Saved => ({ outcome: 'failed', sentence });
 
-/** One dialog at a time, none that nobody looks at, and not without end. */
+/** Dialogs are rate-limited and open one at a time, only while the window is visible. */
 export function createSaveAs(options: SaveAsOptions): Saver {
   const { words, ask, isShown, breach, log, now = () => performance.now() } = options;
   let asked: number[] = [];
@@ -65,7 +65,7 @@ export function createSaveAs(options: SaveAsOptions): Saver {
 
 async function write({ t }: Words, { name, parts }: FileToSave, chosen: string): Promise<Saved> {
   const kind = extname(name);
-  // What is written is a table or JSON, and is called so: never a program.
+  // Enforce the CSV or JSON extension, so that an export is never an executable.
   const isNamed = extname(chosen).toLowerCase() === kind;
   const place = isNamed ? chosen : `${chosen}${kind}`;
   if (!isNamed && (await exists(place)))

@@ -1,22 +1,25 @@
 /**
- * Tells Electron of the `app://` scheme, which only counts before it is ready. The app's first act; and a
- * module of its own for `electron --require`, for there are default apps that load theirs only afterwards.
+ * Registers the `app://` scheme, which must happen before Electron is ready. Also built separately for
+ * `electron --require`, because some versions of Electron's default app load the entry point too late.
  */
 import { app, protocol } from 'electron';
 import type { CustomScheme } from 'electron';
 import { SCHEME } from './origin.ts';
 
-/** `standard` gives pages an origin, `secure` what only secure ones may. */
+/** `standard` gives pages an origin; `secure` makes them secure contexts. */
 const APP_SCHEME: CustomScheme = {
   scheme: SCHEME,
   privileges: { standard: true, secure: true, codeCache: true },
 };
 
-/** Where it is remembered across the two bundles that hold this module. */
+/** A global flag, because two bundles contain this module. */
 const DONE = Symbol.for('printraft.scheme');
 const memory = globalThis as { [DONE]?: true };
 
-/** Tells it, once. @returns false where it is too late for that */
+/**
+ * Idempotent.
+ * @returns false if it is too late to register
+ */
 export function registerScheme(): boolean {
   if (memory[DONE] === true) return true;
   if (app.isReady()) return false;

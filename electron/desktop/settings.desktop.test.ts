@@ -1,4 +1,4 @@
-/** What somebody sets in the window, where it has to hold: in notifications, in the language, at the next start. */
+/** Settings changed in the UI apply to notifications and the language, and survive a restart. */
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ async function openSettings(shown: RunningApp | Page): Promise<Page> {
 
 const quit = async (app: RunningApp) => expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });
 
-it('a language reaches the notifications at once, and so does what nobody wants to be told', async () => {
+it("applies language and notification settings immediately", async () => {
   const bus = await startSessionBus();
   onTestFinished(() => bus.stop());
   const desktop = await NotificationService.open(await bus.connect());
@@ -41,11 +41,11 @@ it('a language reaches the notifications at once, and so does what nobody wants 
   await finishPrint(url);
   const finished = await desktop.titled('Druck fertig');
   expect(finished.body).toBe('bracket.gcode auf MK4S-1 (J-1)');
-  // They are told together: one for the spool would be here with it.
+  // They are batched, so a spool notification would have arrived by now.
   expect(desktop.shown.map(({ title }) => title)).toEqual(['Druck fertig']);
 });
 
-it('a date is typed as people write it in the language that was chosen, whatever the system speaks', async () => {
+it("formats date inputs in the chosen language instead of the system language", async () => {
   const { app, url } = await startSolo(await emptyPlace(), { LANGUAGE: 'en_US' });
   const page = await openSettings(app);
   const typedAsDue = async (day: string, time: string) => {
@@ -55,7 +55,7 @@ it('a date is typed as people write it in the language that was chosen, whatever
     const due = dialog.locator('[name=dueAt]');
     await due.focus();
     await page.keyboard.type(day);
-    // A year may have more digits.
+    // The year field accepts more digits, so it does not advance by itself.
     await page.keyboard.press('ArrowRight');
     await page.keyboard.type(time);
     const typed = await due.inputValue();
@@ -67,7 +67,7 @@ it('a date is typed as people write it in the language that was chosen, whatever
   expect(await typedAsDue('12312026', '0205P')).toBe('2026-12-31T14:05');
   await page.getByRole('radio', { name: 'Deutsch' }).check();
   expect(await typedAsDue('31122026', '1405')).toBe('2026-12-31T14:05');
-  // Jobs that are over are found by day.
+  // The date filter applies to finished jobs.
   await finishPrint(url);
   await page.evaluate(() => {
     location.hash = '#/jobs';
@@ -78,8 +78,8 @@ it('a date is typed as people write it in the language that was chosen, whatever
   expect(await from.inputValue()).toBe('2026-12-31');
 });
 
-describe('what was set', () => {
-  it('is there after a restart, before anything is shown', async () => {
+describe("persistence", () => {
+  it("restores settings after a restart", async () => {
     const data = await emptyPlace();
     const first = await startSolo(data);
     const page = await openSettings(first.app);
@@ -99,14 +99,14 @@ describe('what was set', () => {
     await again.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
     expect(await again.getByRole('switch', { name: 'Fertige Drucke' }).isChecked()).toBe(false);
     expect(await again.getByRole('radio', { name: 'Deutsch' }).isChecked()).toBe(true);
-    // The screen is in the address, which a reload keeps.
+    // The route is in the URL, so it survives a reload.
     await again.reload();
     await again.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
     expect(app.stderr).not.toContain('Policy violation');
   });
 });
 
-it('start at login is what the desktop finds, and is switched there', async () => {
+it("toggles the autostart entry", async () => {
   const config = await emptyPlace();
   const env = { XDG_CONFIG_HOME: config, XDG_CONFIG_DIRS: await emptyPlace() };
   const { app } = await startSolo(await emptyPlace(), env);
@@ -123,7 +123,7 @@ it('start at login is what the desktop finds, and is switched there', async () =
   expect(await readdir(join(config, 'autostart'))).toEqual([]);
 });
 
-it('the diagnosis is on the clipboard, without addresses and keys', async () => {
+it("copies diagnostics without addresses or keys", async () => {
   const data = await emptyPlace();
   const { app } = await startSolo(data);
   const page = await openSettings(app);
@@ -134,6 +134,6 @@ it('the diagnosis is on the clipboard, without addresses and keys', async () => 
   const text = String(await inMain(app, `require('electron').clipboard.readText()`));
   expect(text).toMatch(/^PrintRaft \d+\.\d+\.\d+, build /);
   expect(text).toContain('Health: alone; 1 of 1 workstations reachable');
-  expect(text).toContain('Last fault in the program: none');
+  expect(text).toContain('Last crash: none');
   expect(text).not.toMatch(/127\.0\.0\.1|BEGIN/);
 });

@@ -1,4 +1,4 @@
-/** The tray as a panel sees it over D-Bus, which is where the pixels, the tooltip and the menu arrive. */
+/** Checks the tray icon, tooltip and menu over D-Bus. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -15,12 +15,12 @@ import type { SessionBus } from './testing/session-bus.ts';
 import { openPanel } from './testing/status-notifier.ts';
 import type { Panel, PanelItem, Seen } from './testing/status-notifier.ts';
 
-/** The app; 2 and 3 run without a window. */
+/** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
 
 let bus: SessionBus;
 let panel: Panel;
-/** What the icon looked like, by the state of the shop. */
+/** Icon pixels by shop state. */
 const pixels = new Map<string, string>();
 const keep = (state: string, { icon }: Seen) => pixels.set(state, icon.argb.toString('base64'));
 
@@ -33,7 +33,7 @@ afterAll(() => bus.stop());
 const untilShown = (app: RunningApp, shown: boolean) =>
   until(shown ? 'the window' : 'no window', async () => (await isShown(app)) === shown);
 
-/** An app of its own on that directory; its shop has one workstation. */
+/** Starts a single-workstation app in the given directory. */
 async function solo(data: string, env: Record<string, string>): Promise<RunningApp> {
   const [http, link] = await freePorts(2);
   const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
@@ -45,7 +45,7 @@ async function solo(data: string, env: Record<string, string>): Promise<RunningA
   return app;
 }
 
-describe('the icon of an app that is one of three', () => {
+describe("tray icon in a shop of three", () => {
   let shop: ShopProcesses;
   let item: PanelItem;
 
@@ -57,11 +57,11 @@ describe('the icon of an app that is one of three', () => {
   });
   afterAll(() => shop.stopAll());
 
-  it('says that it starts, until two are there', async () => {
+  it("shows the starting state until there is a quorum", async () => {
     keep('starting', await item.becomes('starting', ({ tooltip }) => /start/i.test(tooltip)));
   });
 
-  it('is well with all three', async () => {
+  it("shows the healthy state with all three running", async () => {
     await shop.startAll();
     const seen = await item.becomes('all well', ({ tooltip }) => /any one|healthy/i.test(tooltip));
     keep('well', seen);
@@ -77,7 +77,7 @@ describe('the icon of an app that is one of three', () => {
     ]);
   });
 
-  it('follows a kill: with one gone it names who would help, and warns of quitting', async () => {
+  it("names the missing workstation and warns about quitting when one is down", async () => {
     await shop.kill(3);
     const seen = await item.becomes('degraded', ({ menu }) =>
       menu.some((label) => label.includes('turn on Workstation 3')),
@@ -86,21 +86,21 @@ describe('the icon of an app that is one of three', () => {
     expect(seen.menu).toContain('Quit (the shop will become read-only)');
   });
 
-  it('with two gone is reading only, and waits for either', async () => {
+  it("shows the read-only state when two are down", async () => {
     await shop.kill(2);
     const seen = await item.becomes('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
     keep('readingOnly', seen);
     expect(seen.menu.join('\n')).toContain('turn on Workstation 2 or Workstation 3');
   });
 
-  it('follows their return, and looks as before', async () => {
+  it("restores the healthy icon when they return", async () => {
     await shop.startAll();
     await item.becomes('well', ({ icon }) => icon.argb.toString('base64') === pixels.get('well'));
   });
 });
 
-describe('the menu', () => {
-  it('shows the window that was closed, which had gone to the tray, and quits', async () => {
+describe("tray menu", () => {
+  it("restores the closed window and quits the app", async () => {
     const data = await emptyPlace();
     const before = panel.registrations();
     const app = await solo(data, { DBUS_SESSION_BUS_ADDRESS: bus.address });
@@ -120,15 +120,15 @@ describe('the menu', () => {
   });
 });
 
-it('has another picture for each state', () => {
+it("uses a different icon for each state", () => {
   expect([...pixels.keys()].sort()).toEqual(['alone', 'degraded', 'readingOnly', 'starting', 'well']);
   expect(new Set(pixels.values()).size).toBe(5);
 });
 
-describe('where no panel shows icons', () => {
-  it('the app runs all the same, and a second launch shows its window', async () => {
+describe("without a tray host", () => {
+  it("still runs, and a second launch shows the window", async () => {
     const data = await emptyPlace();
-    // The suite's own bus, on which nobody watches.
+    // The suite's default bus has no tray host.
     const app = await solo(data, {});
     await closeWindow(app);
     await untilShown(app, false);

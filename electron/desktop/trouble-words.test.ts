@@ -12,19 +12,19 @@ const failed = (code: string) => toStorageError(PLACE, Object.assign(new Error(c
 
 const CAUSES: readonly (readonly [what: string, cause: Error, names: string])[] = [
   ['a full disk', failed('ENOSPC'), PLACE],
-  ['a disk that cannot be written to', failed('EROFS'), PLACE],
+  ['a read-only disk', failed('EROFS'), PLACE],
   ['a folder in use', new LockedError(trouble('locked', { directory: PLACE, pid: 4711 })), '4711'],
-  ['changes of a newer version', new NewerEntryError(), ''],
-  ['records of a newer version', new NewerSnapshotError(), ''],
+  ['changes from a newer version', new NewerEntryError(), ''],
+  ['records from a newer version', new NewerSnapshotError(), ''],
   [
-    'a file of a newer version',
+    'a file from a newer version',
     new NewerFormatError(trouble('newerOwnFile', { path: `${PLACE}/shop.json` })),
     'shop.json',
   ],
 ];
 
 describe.each(CAUSES)('%s', (_what, cause, names) => {
-  it.each([ENGLISH, german])('is said in the language of whoever sits there, with a way out', (words) => {
+  it.each([ENGLISH, german])("is translated and suggests a fix", (words) => {
     const { sentence, help } = inTheWay(words, cause);
     expect(sentence).toContain(names);
     expect(help).not.toBe('');
@@ -39,11 +39,11 @@ it.each([
   trouble('recordsGone', { directory: PLACE }),
   trouble('identityGone', { path: PLACE }),
   trouble('identityOfAnother', { path: PLACE, theirs: 'a', own: 'b' }),
-])('who is told to become a new workstation is offered that: $code', (why) => {
+])("offers Start over for $code", (why) => {
   expect(inTheWay(ENGLISH, new BelongingError(why)).mayStartOver).toBe(true);
 });
 
-it('what nobody thought of is said as it came, without help', () => {
+it("shows an unknown error verbatim, without help", () => {
   expect(inTheWay(ENGLISH, new Error('The moon is full.'))).toEqual({
     sentence: 'The moon is full.',
     help: '',

@@ -1,12 +1,12 @@
-/** What is in the way of a workstation, in its user's language, and what its user can do about it. */
+/** Translates a startup error into a message and a suggested fix. */
 import { causeSaid, causeWords, type TroubleCode } from '../../shared/contract/troubles.ts';
 import type { Words } from '../../shared/words/words.ts';
 
 export type InTheWay = Readonly<{
   sentence: string;
-  /** What helps, before trying again; empty where nobody knows. */
+  /** What to do before retrying; empty if unknown. */
   help: string;
-  /** It cannot be the workstation that it was, and can become a new one. */
+  /** The workstation cannot keep its identity but can start over as a new one. */
   mayStartOver?: true;
 }>;
 
@@ -26,7 +26,7 @@ const HELPS: Readonly<Partial<Record<TroubleCode, HelpKey>>> = {
   identityOfAnother: 'startOverHelp',
 };
 
-/** @param cause whatever a start was ended by */
+/** @param cause the error that stopped the workstation */
 export function inTheWay(words: Words, cause: unknown): InTheWay {
   const code = causeSaid(cause).why?.code;
   const help = code && HELPS[code];

@@ -5,8 +5,8 @@ import { TROUBLE_URL, troublePage, wayOut } from './trouble.ts';
 
 const X = { sentence: 'x', help: '' };
 
-describe('the page of troubles', () => {
-  it('says what is in the way, as text and never as markup', () => {
+describe("error page", () => {
+  it("escapes the error message", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (sentence) => {
         const [, shown = ''] =
@@ -24,24 +24,24 @@ describe('the page of troubles', () => {
 
   const waysOf = (page: string) => [...page.matchAll(/href="([^"]*)"/g)].map(([, url]) => wayOut(url ?? ''));
 
-  it('has two ways out, each of which means something', () => {
+  it("offers Try again and Quit", () => {
     expect(waysOf(troublePage(ENGLISH, X))).toEqual(['again', 'quit']);
   });
 
-  it('has a third for who must become a new workstation, and does not call its records safe', () => {
+  it("adds Start over if allowed, without claiming that the data is safe", () => {
     const page = troublePage(ENGLISH, { ...X, mayStartOver: true });
     expect(waysOf(page)).toEqual(['again', 'startOver', 'quit']);
     expect(page).not.toContain('is safe');
   });
 
-  it('speaks the user’s language, and says which it is', () => {
+  it("is translated and sets the lang attribute", () => {
     const page = troublePage(createWords({ language: 'de', locale: 'de-AT' }), X);
     expect(page).toContain('<html lang="de-AT">');
     expect(page).toContain('<h1>PrintRaft wurde angehalten</h1>');
     expect(page).toContain('>Noch einmal versuchen</a>');
   });
 
-  it('needs no script', () => {
+  it("contains no script", () => {
     expect(troublePage(ENGLISH, X)).not.toMatch(/<script|javascript:|\son\w+=/i);
   });
 
@@ -52,5 +52,5 @@ describe('the page of troubles', () => {
     `${TROUBLE_URL}quit?x`,
     'app://printraft/quit',
     'https://a/quit',
-  ])('knows no way out at “%s”', (url) => expect(wayOut(url)).toBeNull());
+  ])("finds no recovery action in “%s”", (url) => expect(wayOut(url)).toBeNull());
 });

@@ -1,4 +1,4 @@
-/** The page that says why there is no console, and its ways out. Pure: it needs no script. */
+/** The script-free error page that replaces the UI, and its recovery actions. */
 import type { Words } from '../../shared/words/words.ts';
 import { SCHEME, TROUBLE_HOST } from './origin.ts';
 import type { InTheWay } from './trouble-words.ts';
@@ -8,7 +8,7 @@ export const TROUBLE_URL = `${SCHEME}://${TROUBLE_HOST}/`;
 const WAYS_OUT = ['again', 'startOver', 'quit'] as const;
 export type WayOut = (typeof WAYS_OUT)[number];
 
-/** What its links mean; null for any other address. */
+/** Returns the action for one of the page's links, or null for any other URL. */
 export const wayOut = (url: string): WayOut | null =>
   WAYS_OUT.find((way) => url === TROUBLE_URL + way) ?? null;
 
@@ -42,7 +42,7 @@ export function troublePage(
 `;
 }
 
-/** The console's colours (renderer/styles/tokens.css), whose style sheet may be what is missing. */
+/** Duplicates the UI's colour tokens, because its style sheet may be unavailable. */
 const STYLE = `
 :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif;
   --page: light-dark(#f3f2ee, #161514); --text: light-dark(#1f1e1c, #edebe6); --muted: light-dark(#5f5b54, #aaa69d);

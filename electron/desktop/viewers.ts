@@ -1,4 +1,4 @@
-/** Serves the page of a window: the contract of `shared/contract/`, its texts over IPC. */
+/** Serves the client protocol to the renderer over IPC. */
 import type { WebContents } from 'electron';
 import { z } from 'zod';
 import type { DesktopParams, DesktopTold } from '../../shared/contract/desktop.ts';
@@ -22,21 +22,21 @@ const Keep = z.tuple([]);
 const Taken = z.tuple([Session, z.int().nonnegative()]);
 
 export type ViewerOptions = Readonly<{
-  /** Resolves with the workstation once it runs; what the page sends before waits for it. */
+  /** Resolves once the workstation is running. Earlier messages are queued. */
   workstation: Promise<Workstation>;
   build: string;
-  /** Keeps a file where the user says. */
+  /** Saves a file to a path chosen by the user. */
   save: Saver;
-  /** Answers what the page asks about the app. Never rejects. */
+  /** Handles desktop requests. Never rejects. */
   desktop: (asked: DesktopParams) => Promise<DesktopTold>;
   log: Logger;
 }> &
   Doorman;
 
 export type ServedPage = Readonly<{
-  /** Has the page do that; nothing where there is no page that could. */
+  /** Dispatches an action to the page. Does nothing if no page is connected. */
   act: (id: PageActionId) => void;
-  /** Leads the page to that address of its own; one that is being loaded, once it is there. */
+  /** Navigates to a route, waiting for the page to load if necessary. */
   go: (address: string) => void;
   end: () => void;
 }>;
@@ -49,13 +49,13 @@ type Served = Readonly<{
   end: () => void;
 }>;
 
-/** Serves it until `end` is called; each page that is loaded gets a session of its own. */
+/** Serves the renderer until `end` is called. Each page load gets its own session. */
 export function servePage(contents: WebContents, options: ViewerOptions): ServedPage {
   const door = openDoor(contents, options);
-  // Whoever started it says why there is none, maybe before any page asked for it.
+  // The caller reports startup failures. Avoid an unhandled rejection before a page connects.
   options.workstation.catch(() => undefined);
   let served: Served | null = null;
-  /** Whether the page of this session has asked for what concerns the app: from then on it follows. */
+  /** Set by the session's first desktop request, after which the page handles navigation pushes. */
   let follows = false;
   let wanted: string | null = null;
 
@@ -89,7 +89,7 @@ export function servePage(contents: WebContents, options: ViewerOptions): Served
     if (served?.session === session) served.taken(total);
   });
   door.on(CHANNELS.keep, Keep, () => contents.session.flushStorageData());
-  // One that only starts may still be denied, and then the page stays and goes on.
+  // Wait for the navigation to commit: one that has only started may still be blocked.
   contents.on('did-navigate', end);
   contents.on('render-process-gone', end);
   contents.on('destroyed', end);
@@ -109,9 +109,9 @@ export function servePage(contents: WebContents, options: ViewerOptions): Served
   };
 }
 
-/** Texts that wait for the workstation to start; a page sends one or two. */
+/** Messages queued while the workstation starts. The UI sends only one or two. */
 const MAX_WAITING = 16;
-/** A page that leaves more than this lying is gone or hostile. */
+/** A renderer with a larger backlog is dead or hostile. */
 const MAX_UNTAKEN_LENGTH = 8 * 1024 * 1024;
 
 function serve(contents: WebContents, session: string, options: ViewerOptions): Served {
@@ -149,7 +149,7 @@ function serve(contents: WebContents, session: string, options: ViewerOptions): 
       for (const text of waiting) viewer.receive(text);
       waiting = [];
     },
-    // Whoever started it says why there is none.
+    // The caller reports startup failures.
     () => undefined,
   );
   return {

@@ -1,4 +1,4 @@
-/** The app is a workstation like the others: its node runs in its main process, and votes, leads and dies with it. */
+/** The desktop app is a full Raft node, running in Electron's main process. */
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -10,7 +10,7 @@ import { startShop } from '../testing/shop-processes.ts';
 import type { ShopProcesses } from '../testing/shop-processes.ts';
 import { until } from '../testing/until.ts';
 
-/** The app; 2 and 3 run without a window. */
+/** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
 
 let shop: ShopProcesses;
@@ -25,9 +25,9 @@ afterAll(async () => {
   await shop.stopAll();
 });
 
-/** Kills whoever leads, until the app was elected. */
+/** Restarts the leader until the app is elected. */
 async function untilAppLeads(): Promise<void> {
-  // Each of the two that are left is as likely to win.
+  // The two remaining nodes are equally likely to win.
   for (let tries = 0; tries < 30; tries += 1) {
     const leader = await shop.untilLed();
     if (leader === APP) return;
@@ -62,9 +62,9 @@ async function listenerOf(port: number): Promise<string> {
   return inode;
 }
 
-describe('the node of the app', () => {
+describe("Raft node in the desktop app", () => {
   it.runIf(process.platform === 'linux')(
-    'listens in the main process itself, in no child of it',
+    "listens in the main process, not in a child",
     async () => {
       const held = await socketsOf(shop.pid(APP));
       for (const port of shop.ports(APP)) expect(held).toContain(await listenerOf(port));
@@ -78,13 +78,13 @@ describe('the node of the app', () => {
     expect(Number(pid)).toBe(shop.pid(APP));
   });
 
-  it('is elected like any other, and takes writes for all', async () => {
+  it("can become leader and replicate writes", async () => {
     await untilAppLeads();
     await untilAdded(shop.url(2), 'while-the-app-leads');
     expect(await idsAt(3)).toContain('while-the-app-leads');
   });
 
-  it('shows its window what changes, which asks for nothing but its own files', async () => {
+  it("updates the window, which requests only app files", async () => {
     const page = await consoles.open(APP);
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));
@@ -96,7 +96,7 @@ describe('the node of the app', () => {
     expect(consoles.takeFaults()).toEqual([]);
   });
 
-  it('killed with the app while it leads, leaves the two others working, and comes back with all of it', async () => {
+  it("fails over when killed as leader and catches up after a restart", async () => {
     await untilAppLeads();
     await shop.kill(APP);
     expect(await shop.untilLed()).not.toBe(APP);

@@ -12,17 +12,17 @@ const at = (x: number, y: number, width = 900, height = 700) => ({
   maximized: false,
 });
 
-describe('where the window opens', () => {
-  it('is up to the desktop the first time', () => {
+describe("initialBounds", () => {
+  it("leaves the position to the OS on first launch", () => {
     expect(placeFor(null, [SCREEN])).toEqual({ width: 1280, height: 860 });
   });
 
-  it('is where it was, on whichever screen', () => {
+  it("restores the saved bounds on any screen", () => {
     expect(placeFor(at(60, 50), [SCREEN])).toEqual(at(60, 50).bounds);
     expect(placeFor(at(-1200, 250), [SCREEN, LEFT])).toEqual(at(-1200, 250).bounds);
   });
 
-  it('is up to the desktop again, in its old size, where that screen is gone', () => {
+  it("keeps only the size if the screen is gone", () => {
     expect(placeFor(at(-1200, 250), [SCREEN])).toEqual({ width: 900, height: 700 });
   });
 
@@ -31,11 +31,11 @@ describe('where the window opens', () => {
     ['right of it', at(1900, 50)],
     ['below it', at(60, 1030)],
     ['with its upper edge above it', at(60, -30)],
-  ])('is never where nobody could take hold of it: %s', (_where, kept) => {
+  ])("discards an unreachable position: %s", (_where, kept) => {
     expect(placeFor(kept, [SCREEN])).not.toHaveProperty('x');
   });
 
-  it('is on a screen and no smaller than what can be worked with, whatever was kept', () => {
+  it("is always on screen and at least the minimum size", () => {
     const side = fc.integer({ min: 1, max: 32_767 });
     const place = fc.integer({ min: -32_767, max: 32_767 });
     fc.assert(
@@ -62,8 +62,8 @@ describe('where the window opens', () => {
   });
 });
 
-describe('the file', () => {
-  it('gives back what was kept last', async () => {
+describe("window state file", () => {
+  it("returns the last state written", async () => {
     const file = join(await emptyPlace(), 'window.json');
     const state = { ...at(60, 50), maximized: true };
     const write = windowStateWriter(file);
@@ -77,13 +77,13 @@ describe('the file', () => {
     'null',
     '{"bounds":{"x":0,"y":0,"width":0,"height":700},"maximized":false}',
     '{"bounds":1}',
-  ])('holds nothing to go by where it says %s', async (text) => {
+  ])("returns null for %s", async (text) => {
     const file = join(await emptyPlace(), 'window.json');
     await writeFile(file, text);
     expect(readWindowState(file)).toBeNull();
   });
 
-  it('is missed by nobody where it is not there and cannot be written', async () => {
+  it("tolerates a missing and unwritable file", async () => {
     const file = join(await emptyPlace(), 'no', 'such', 'window.json');
     await windowStateWriter(file)(at(0, 0));
     expect(readWindowState(file)).toBeNull();

@@ -1,9 +1,9 @@
-/** Where the window was. Pure but for the two functions that read and write the file. */
+/** Saves and restores the window's bounds. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { writeBeside } from '../write-beside.ts';
 
-/** No desktop has a window that is wider or higher, or further out. */
+/** Upper bound for window sizes and positions on any platform. */
 const FARTHEST = 32_767;
 const Place = z.int().min(-FARTHEST).max(FARTHEST);
 const Size = z.int().min(1).max(FARTHEST);
@@ -13,15 +13,15 @@ export type Bounds = z.infer<typeof Bounds>;
 const WindowState = z.object({ bounds: Bounds, maximized: z.boolean() });
 export type WindowState = z.infer<typeof WindowState>;
 
-/** Smaller shows nothing to work with. */
+/** The smallest usable size. */
 export const MIN_SIZE = { width: 480, height: 400 } as const;
 const SIZE = { width: 1280, height: 860 } as const;
-/** So much of a window must lie on a screen, or nobody can take hold of it. */
+/** Pixels that must be on screen for the user to grab the window. */
 const VISIBLE = 80;
 
 /**
- * Where to open: as it was, if that is still on one of the screens; else the usual size, in the middle.
- * @param areas what of each screen windows may use
+ * Returns the saved bounds if they are still on a screen; otherwise only a size, which centres the window.
+ * @param areas the work area of each screen
  */
 export function placeFor(
   kept: WindowState | null,
@@ -34,7 +34,7 @@ export function placeFor(
   const isReachable = areas.some(
     (area) =>
       Math.min(x + width, area.x + area.width) - Math.max(x, area.x) >= VISIBLE &&
-      // Its upper edge, by which it is moved.
+      // The title bar must be reachable.
       y >= area.y &&
       y <= area.y + area.height - VISIBLE,
   );
@@ -43,7 +43,7 @@ export function placeFor(
   return { width: Math.min(width, largest('width')), height: Math.min(height, largest('height')) };
 }
 
-/** Reads it; null where there is none that can be used: then the window opens as the first time. */
+/** Returns null if the file is missing or invalid. */
 export function readWindowState(file: string): WindowState | null {
   try {
     return WindowState.parse(JSON.parse(readFileSync(file, 'utf8')));
@@ -53,8 +53,8 @@ export function readWindowState(file: string): WindowState | null {
 }
 
 /**
- * What keeps it, one write after the other; of those that wait only the newest is made. The last call resolves when
- * the disk has it. On a disk that takes nothing it is not kept, and nobody needs to hear of that.
+ * Returns a writer that serialises writes and skips superseded ones. The last call resolves once its state is
+ * on disk. Write errors are ignored.
  */
 export function windowStateWriter(file: string): (state: WindowState) => Promise<void> {
   let newest: WindowState | null = null;

@@ -1,4 +1,4 @@
-/** The app's one window: made once, hidden rather than closed, kept where it was. */
+/** The app's single window. It hides instead of closing and remembers its bounds. */
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Words } from '../../shared/words/words.ts';
 import type { Logger } from '../logging/logger.ts';
@@ -13,53 +13,61 @@ import { MIN_SIZE, placeFor, readWindowState, windowStateWriter } from './window
 
 export type WindowOptions = Readonly<{
   preload: string;
-  /** Where its place is kept. */
+  /** File that stores the window bounds. */
   stateFile: string;
-  /** Opened at login: stays hidden until it is asked for. */
+  /** Stays hidden until requested, as when started at login. */
   hidden: boolean;
-  /** In which language it asks its user. */
+  /** Returns the translator for native dialogs. */
   words: () => Words;
   breach: Breach;
   log: Logger;
-  /** The user chose a way out on the page of troubles. */
+  /** Called when the user chooses an action on the error page. */
   chose: (way: WayOut) => void;
-  /** The page cannot be kept alive. */
+  /** Called when the renderer keeps crashing or failing to load. */
   gaveUp: () => void;
-  /** Whether closing it may end it, as the app ends. */
+  /** While quitting, the window closes instead of hiding. */
   isQuitting: () => boolean;
-  /** It is gone although the app goes on: a page's script can close it without anybody being asked. */
+  /**
+   * Called if the window is destroyed while the app keeps running. A script can close it without a `close`
+   * event.
+   */
   lost: () => void;
 }>;
 
 export type AppWindow = Readonly<{
   window: BrowserWindow;
   show: () => void;
-  /** Loads it; resolves when it is there, or was given up for another. */
+  /** Resolves once the page has loaded or the load is superseded. */
   showConsole: () => Promise<void>;
   showTrouble: () => Promise<void>;
-  /** Asks its user where a file goes; null where nobody wants one. */
+  /** Resolves with the chosen path, or null if cancelled. */
   askForPlace: (usualName: string) => Promise<string | null>;
-  /** Ends the page's process, as it does what no page of ours does; it is loaded anew. */
+  /** Kills a misbehaving renderer. The page is then reloaded. */
   punish: () => void;
-  /** Ends it without asking the page, which may be stuck or hold on to itself; resolves when its place is kept. */
+  /**
+   * Destroys the window without consulting the page, which may be hung or block unloading. Resolves once the
+   * bounds are saved.
+   */
   end: () => Promise<void>;
 }>;
 
 const PAGE = { dark: '#161514', light: '#f3f2ee' } as const;
 
 /**
- * A page that is not there by then never will be: its process, or what it waits for, got lost at its start. Or the
- * computer is slow and has much else to do, so that later tries get more time; after the last it is given up.
+ * Timeouts for successive load attempts, in case the renderer or a request stalls at startup. Later attempts
+ * get longer to allow for a slow machine.
  */
 const LOAD_MS = [12_000, 12_000, 24_000, 48_000] as const;
 
-/** Chromium calls a page unresponsive some 15 s after a click, and now and then when the computer wakes: it has so long to answer. */
+/**
+ * Grace period after `unresponsive`, which Chromium emits about 15 s after a click and sometimes spuriously
+ * on wake.
+ */
 const HUNG_MS = 5_000;
 
-/** How long it lies still before its place is kept. */
 const REST_MS = 300;
 
-/** Opens it, with nothing in it yet. */
+/** Creates the window without loading a page. */
 export function openWindow(options: WindowOptions): AppWindow {
   const kept = readWindowState(options.stateFile);
   const window = new BrowserWindow({
@@ -72,7 +80,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     title: 'PrintRaft',
     show: false,
     autoHideMenuBar: true,
-    // What is seen until the page is there.
+    // Shown until the page has painted.
     backgroundColor: nativeTheme.shouldUseDarkColors ? PAGE.dark : PAGE.light,
     webPreferences: {
       preload: options.preload,
@@ -82,7 +90,7 @@ export function openWindow(options: WindowOptions): AppWindow {
       webSecurity: true,
       webviewTag: false,
       spellcheck: false,
-      // Ours has its own; these would hold the whole page, as often as a script likes.
+      // The UI has its own dialogs; a script could use native ones to block the page.
       disableDialogs: true,
     },
   });
@@ -97,7 +105,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     const stuck = new Promise<true>((resolve) => {
       late = setTimeout(() => resolve(true), LOAD_MS[stuckInARow] ?? LOAD_MS[0]);
     });
-    // It fails where a newer `load` cuts it off, or its process ends, which is answered below.
+    // Rejects if a newer load supersedes it or the renderer exits, which is handled below.
     const isStuck = await Promise.race([window.loadURL(url).catch(() => false), stuck]);
     clearTimeout(late);
     stuckInARow = isStuck === true ? stuckInARow + 1 : 0;
@@ -109,7 +117,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     }
     options.log.warn('The renderer failed to load; reloading.');
     const there = new Promise<void>((resolve) => webContents.once('did-finish-load', () => resolve()));
-    // Where there is a process, its end has the page loaded anew.
+    // Killing the renderer, if there is one, triggers a reload.
     if (webContents.getOSProcessId() !== 0) webContents.forcefullyCrashRenderer();
     else void load(url);
     await there;
@@ -127,9 +135,9 @@ export function openWindow(options: WindowOptions): AppWindow {
     if (way !== null) options.chose(way);
     return way !== null;
   });
-  // Some ways out (about:blank) ask nobody: what arrives elsewhere is taken back.
+  // Some navigations (about:blank) cannot be prevented, so revert them.
   webContents.on('did-navigate', (_event, url) => {
-    // The console's own address says behind its # which screen is shown.
+    // The fragment holds the UI route.
     if (url.split('#')[0] === CONSOLE_URL || url === TROUBLE_URL) return;
     options.breach(`went to ${url.slice(0, 200)}`);
     void load(wanted);
@@ -141,7 +149,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     if (reason === 'clean-exit' || options.isQuitting()) return;
     options.log.error(`The renderer process exited (${reason}).`);
     if (isWorthAnotherTry()) void load(wanted);
-    // The page of troubles has no script that could end it: what does would do so again and again.
+    // The error page has no script, so whatever crashes it would do so again.
     else if (wanted !== TROUBLE_URL) options.gaveUp();
   });
 
@@ -158,7 +166,7 @@ export function openWindow(options: WindowOptions): AppWindow {
 
   const writeState = windowStateWriter(options.stateFile);
   const keepPlace = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
-  // Nobody is asked when the power fails: it is kept as soon as a hand that moves it rests.
+  // Save after every move instead of only on close, to survive a power failure.
   let resting: NodeJS.Timeout | undefined;
   const moved = () => {
     clearTimeout(resting);
@@ -170,7 +178,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     void keepPlace();
     if (options.isQuitting()) return;
     event.preventDefault();
-    // Its first page may be drawn already, and this event on its way.
+    // `ready-to-show` may already be queued.
     window.off('ready-to-show', show);
     window.hide();
   });

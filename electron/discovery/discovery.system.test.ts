@@ -1,4 +1,4 @@
-/** Workstations on networks of their own find each other, whatever those networks are like. */
+/** Tests discovery between workstations in separate network namespaces, over various topologies. */
 import { DNSPacket } from 'dns-js';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../testing/until.ts';
@@ -18,7 +18,7 @@ function newSwitch(): Switch {
   return made;
 }
 
-/** A computer, plugged in unless there is no switch. */
+/** Creates a host and connects it to the switch, if one is given. */
 function computer(into: Switch | null = null, address = ''): Host {
   const made = new Host();
   hosts.push(made);
@@ -29,7 +29,7 @@ function computer(into: Switch | null = null, address = ''): Host {
 const start = (host: Host, node: string | Announcement | null, options: DiscoveryOptions = {}) =>
   startNode(programs.node, host, node, options);
 
-/** Waits until nobody has spoken for so long that everybody may speak at once (RFC 6762 §6). */
+/** Waits until the LAN has been quiet long enough for every node to send without delay (RFC 6762 §6). */
 async function silence(lan: Switch): Promise<void> {
   let [packets, since] = [lan.packets(), performance.now()];
   await until('silence', () => {
@@ -39,18 +39,18 @@ async function silence(lan: Switch): Promise<void> {
   });
 }
 
-/** Waits for time to pass where that is the point. */
+/** Only for tests in which the passing of time is the point. */
 const pass = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** So long an announcement is kept where a test waits for its end. */
+/** Short TTL for tests that wait for an announcement to expire. */
 const SHORT = { ttlSeconds: 3 };
 /**
- * Milliseconds within which what is told at once is known, on a machine that has much else to do. Otherwise it would be
- * after 120 s, or never.
+ * Deadline for updates that are sent immediately, generous enough for a loaded machine. A missed update would
+ * take 120 s or never arrive.
  */
 const AT_ONCE_MS = 5_000;
 
-describe.runIf(mayMakeNetworks)('workstations', () => {
+describe.runIf(mayMakeNetworks)("discovery", () => {
   beforeAll(async () => {
     programs = await buildPrograms();
   });
@@ -60,11 +60,11 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
     for (const each of switches.splice(0)) each.remove();
   });
 
-  describe('find each other', () => {
+  describe("finds peers", () => {
     it.each([
-      ['with a way to the internet', true],
-      ['on a switch without any way out', false],
-    ])('%s, in a moment', async (_what, hasRoute) => {
+      ['with a default route', true],
+      ['on an isolated switch', false],
+    ])("within a second %s", async (_what, hasRoute) => {
       const lan = newSwitch();
       const [a, b] = [computer(lan, '10.77.0.1/24'), computer(lan, '10.77.0.2/24')];
       if (hasRoute) for (const host of [a, b]) host.route('10.77.0.254');
@@ -74,13 +74,13 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       const second = await start(b, shopless);
       const took = await Promise.all([first.sees(['b']), second.sees(['a'])]);
       console.info(`found in ${took.join(' and ')} ms`);
-      // With the first question: the next one comes a second later.
+      // The first query must have been enough: the second follows a second later.
       expect(Math.max(...took)).toBeLessThan(900);
       expect(second.seen()).toEqual([{ ...saying('a'), hosts: ['10.77.0.1'] }]);
       expect(first.seen()).toEqual([{ ...shopless, hosts: ['10.77.0.2'] }]);
     });
 
-    it('at all addresses, over cable and Wi-Fi', async () => {
+    it("at all their addresses, over Ethernet and Wi-Fi", async () => {
       const [cable, radio] = [newSwitch(), newSwitch()];
       const [a, b] = [computer(cable, '10.77.0.1/24'), computer(cable, '10.77.0.2/24')];
       for (const [n, host] of [a, b].entries()) host.plug(radio, `10.78.0.${n + 1}/24`, 'wlan0');
@@ -96,7 +96,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       expect(nodes.map((node) => node.sockets())).toEqual([2, 2, 1]);
     });
 
-    it('on one machine, in a network or in none', async () => {
+    it("on the same machine, with or without a network", async () => {
       const plugged = computer(newSwitch(), '10.77.0.1/24');
       const [a, b] = [await start(plugged, 'a'), await start(plugged, 'b')];
       await Promise.all([a.sees(['b']), b.sees(['a'])]);
@@ -109,7 +109,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       expect(c.seen()[0]?.hosts).toEqual(['127.0.0.1']);
     });
 
-    it('thirty of them: all see all, with a socket each, and are quiet once they do', async () => {
+    it("among thirty nodes, with one socket each and little traffic afterwards", async () => {
       const lan = newSwitch();
       const names = Array.from({ length: 30 }, (_, n) => `n${n + 1}`);
       const without = (n: number) => names.filter((_, m) => m !== n);
@@ -122,21 +122,22 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       );
       await Promise.all(nodes.map((node, n) => node.sees(without(n), 60_000)));
       expect(new Set(nodes.map((node) => node.sockets()))).toEqual(new Set([1]));
-      // Each has then also said itself a second time.
+      // Wait for every node's second announcement.
       await pass(1_500);
       const before = lan.packets();
       for (const node of nodes) node.tell({ do: 'refresh' });
       await pass(3_000);
       const perSecond = (lan.packets() - before) / 3;
-      console.info(`thirty that ask again: ${perSecond.toFixed(1)} packets a second on the whole LAN`);
-      // Each asks two or three times, and nobody answers who is known: otherwise it would be a hundred.
+      console.info(`thirty nodes refreshing: ${perSecond.toFixed(1)} packets a second on the whole LAN`);
+      // Each node queries two or three times. Without known-answer suppression the rate would be about a
+      // hundred.
       expect(perSecond).toBeLessThan(45);
       expect(nodes.map((node) => node.seen().length)).toEqual(names.map(() => 29));
     });
   });
 
-  describe('survive', () => {
-    it('a start without any network, and are found once there is one', async () => {
+  describe("recovers from", () => {
+    it("starting without a network", async () => {
       const lan = newSwitch();
       const other = await start(computer(lan, '10.77.0.1/24'), 'a');
       const host = computer();
@@ -150,7 +151,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       await node.sees(['a']);
     });
 
-    it('a cable that is plugged in later, and one that is pulled and replaced', async () => {
+    it("a cable being plugged in late, unplugged and plugged in again", async () => {
       const [lan, second] = [newSwitch(), newSwitch()];
       const host = computer(lan, '10.77.0.1/24');
       const node = await start(host, 'a');
@@ -159,15 +160,15 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       expect(await late.sees(['a'])).toBeLessThan(AT_ONCE_MS);
       await node.sees(['b']);
       host.unplug('eth1');
-      await until('one socket less', () => node.sockets() === 1);
-      // The same name and address, as when an adapter is put back.
+      await until('a socket to close', () => node.sockets() === 1);
+      // Same name and address, as when an adapter is reconnected.
       host.plug(second, '10.78.0.1/24', 'eth1');
-      await until('a socket more', () => node.sockets() === 2);
+      await until('a socket to open', () => node.sockets() === 2);
       const third = await start(computer(second, '10.78.0.3/24'), 'c');
       await Promise.all([node.sees(['b', 'c']), third.sees(['a', 'b'])]);
     });
 
-    it('an adapter that is replaced between two looks by its twin', async () => {
+    it("an adapter being swapped for an identical one between two polls", async () => {
       const lan = newSwitch();
       const host = computer().withoutIPv6();
       host.plugTwin(lan, '10.77.0.1/24');
@@ -180,10 +181,10 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       expect(node.sockets()).toBe(1);
     });
 
-    it('a new address: the others have it in a moment, and forget the old one', async () => {
+    it("an address change: peers learn the new address at once and expire the old one", async () => {
       const lan = newSwitch();
       const host = computer(lan, '10.77.0.1/24');
-      // Long enough for both addresses to be seen, and short enough to wait for the end of one.
+      // Long enough to see both addresses, short enough to wait for one to expire.
       const node = await start(host, 'a', { ttlSeconds: 9 });
       const other = await start(computer(lan, '10.77.0.9/24'), 'b');
       await other.seesAt('a', ['10.77.0.1']);
@@ -195,8 +196,8 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
     });
   });
 
-  describe('are forgotten', () => {
-    it('at once when they stop, and again found when they come back', async () => {
+  describe("forgets a peer", () => {
+    it("as soon as it stops, and finds it again after a restart", async () => {
       const lan = newSwitch();
       const [a, b] = [computer(lan, '10.77.0.1/24'), computer(lan, '10.77.0.2/24')];
       const [node, other] = [await start(a, 'a'), await start(b, 'b')];
@@ -209,7 +210,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       await other.sees(['a']);
     });
 
-    it('at once when they say nothing more, and change what they say', async () => {
+    it("as soon as it withdraws or replaces its announcement", async () => {
       const lan = newSwitch();
       const node = await start(computer(lan, '10.77.0.1/24'), 'a');
       const other = await start(computer(lan, '10.77.0.2/24'), 'b');
@@ -223,12 +224,12 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
       expect(await other.sees(['joined'])).toBeLessThan(AT_ONCE_MS);
     });
 
-    it('when they were killed, once what they said has expired, and not before', async () => {
+    it("that was killed once its TTL expires, and no sooner", async () => {
       const lan = newSwitch();
       const node = await start(computer(lan, '10.77.0.1/24'), 'a', SHORT);
       const other = await start(computer(lan, '10.77.0.2/24'), 'b');
       await other.sees(['a']);
-      // Longer than one announcement is kept: it is renewed in time.
+      // Longer than the TTL, so the announcement must have been renewed.
       await pass(4_000);
       expect(other.changes()).toBe(1);
       await node.kill();
@@ -238,7 +239,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
     });
   });
 
-  it('leave nothing open, however often they ask and change what they say', async () => {
+  it("leaks no file descriptors over repeated queries and announcements", async () => {
     const lan = newSwitch();
     const node = await start(computer(lan, '10.77.0.1/24'), 'a');
     const other = await start(computer(lan, '10.77.0.2/24'), 'b');
@@ -254,7 +255,7 @@ describe.runIf(mayMakeNetworks)('workstations', () => {
     expect(node.stderr).toBe('');
   });
 
-  it('speak so that others understand: from 5353, flushing nobody, with their one address of that link', async () => {
+  it("sends standard mDNS: from port 5353, no cache flush on PTR records, only the address on that link", async () => {
     const lan = newSwitch();
     const host = computer(lan, '10.77.0.1/24');
     host.plug(newSwitch(), '10.78.0.1/24', 'eth1');

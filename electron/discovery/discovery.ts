@@ -1,4 +1,4 @@
-/** Who else is on this LAN: mdns-js over sockets of ours, one for each link. */
+/** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network link. */
 import type { DNSPacket } from 'dns-js';
 import { Drops } from './drops.ts';
 import { Inbound } from './inbound.ts';
@@ -15,29 +15,29 @@ import { instanceOf, readTexts, textsOf } from './texts.ts';
 import type { Announcement, Discovery, Sighting } from './types.ts';
 
 export type DiscoveryOptions = Readonly<{
-  /** Also over loopback, to find workstations of this machine where it is in no network. */
+  /** Also use loopback, to find workstations on this machine when it has no network. */
   loopback?: boolean;
-  /** How long others keep what is said, in seconds: who dies is gone for them after that. */
+  /** TTL of announcements. Peers forget a crashed node after this long. */
   ttlSeconds?: number;
 }>;
 
 const TTL_SECONDS = 120;
-/** An announcement is said so many times before it would expire: the LAN may lose all but one. */
+/** Announcements sent per TTL, so all but one may be lost. */
 const SAID_PER_TTL = 3;
-/** Who starts with others speaks a little later or earlier than they from then on. */
+/** Spreads out the announcements of nodes that started together. */
 const JITTER = 0.1;
-/** How often interfaces and expiries are looked at. */
+/** Interval for polling interfaces and expiring peers. */
 const LOOK_MS = 1_000;
-/** Questions are put 1, 2, 4, … seconds apart, up to an hour (RFC 6762 §5.2). */
+/** Queries are sent 1, 2, 4, … seconds apart, up to an hour (RFC 6762 §5.2). */
 const LONGEST_SILENCE_MS = 3_600_000;
-/** What several answer is answered after a random 20 to 120 ms (RFC 6762 §6). */
+/** Responses to shared queries are delayed by a random 20 to 120 ms (RFC 6762 §6). */
 const ANSWER_WITHIN_MS = [20, 120] as const;
-/** Watchers are told so long after a change, of all changes until then, and not more often than that. */
+/** Change notifications are batched for this long, and sent at most once per `NOTIFY_INTERVAL_MS`. */
 const TELL_AFTER_MS = 20;
 const TELL_APART_MS = 250;
 const STOP_WITHIN_MS = 500;
 
-/** Starts listening and asking; says nothing before `announce`. */
+/** Starts listening and querying. Advertises nothing until `announce` is called. */
 export function createDiscovery(options: DiscoveryOptions = {}): Discovery {
   return new MulticastDiscovery(options);
 }
@@ -60,7 +60,7 @@ class MulticastDiscovery implements Discovery {
   #tell: NodeJS.Timeout | undefined;
   #toldAt = Number.NEGATIVE_INFINITY;
   #own: Announcement | null = null;
-  /** The last node that was announced: its packets may still be under way after it fell silent. */
+  /** The last node ID announced. Its packets may still be in flight after it is withdrawn. */
   #self: string | null = null;
   #stopped: Promise<void> | null = null;
 
@@ -69,7 +69,7 @@ class MulticastDiscovery implements Discovery {
     const interval = (ttlSeconds * 1_000) / SAID_PER_TTL;
     this.#saying = new Repeater(
       () => this.#each(({ say }) => say.within(0)),
-      // Twice, a second apart (RFC 6762 §8.3), then as often as it must be.
+      // Twice, a second apart (RFC 6762 §8.3), then often enough to renew the TTL.
       (times) => (times === 1 ? Math.min(1_000, interval) : interval * (1 - Math.random() * JITTER)),
     );
     this.#asking = new Repeater(
@@ -113,7 +113,7 @@ class MulticastDiscovery implements Discovery {
   }
 
   watch(listener: () => void): () => void {
-    // Each watch ends by itself, even where one listener watches twice.
+    // Wrapped so that two subscriptions of the same listener end independently.
     const watcher = () => listener();
     this.#watchers.add(watcher);
     return () => void this.#watchers.delete(watcher);
@@ -154,7 +154,7 @@ class MulticastDiscovery implements Discovery {
     const say = new Pace(() => void this.#say(socket, this.#ttl));
     const ask = new Pace(() => void this.#ask(socket));
     this.#paces.set(socket, { say, ask });
-    // Somebody new may be there, and one packet may be lost.
+    // The link may have new peers. Restart the repeats, since a single packet may be lost.
     if (this.#own !== null) this.#saying.restart();
     this.#asking.restart();
   }
@@ -204,12 +204,12 @@ class MulticastDiscovery implements Discovery {
     if (question === null) return;
     const fresh = this.#sightings.fresh((host) => isOn(socket.link, host), performance.now());
     const known = fresh.map(({ node, seconds }) => ({ instance: instanceOf(node), ttl: seconds }));
-    // What is sent to all comes back: nobody answers a question of its own.
+    // Multicast loops back, so list this node as known to avoid answering our own query.
     if (this.#own !== null) known.unshift({ instance: instanceOf(this.#own.node), ttl: this.#ttl });
     await socket.send(writeQuery(question, known));
   }
 
-  /** Takes back what was said. Resolves once it is sent. */
+  /** Withdraws the announcement. Resolves once the packets are sent. */
   async #sayGoodbye(): Promise<void> {
     const sent = this.#sockets.all().map((socket) => {
       this.#stopPaces(socket);
@@ -237,7 +237,7 @@ class MulticastDiscovery implements Discovery {
   }
 }
 
-/** Resolves after that long, and keeps no process alive for it. */
+/** Resolves after `ms` without keeping the process alive. */
 function after(ms: number): Promise<void> {
   return new Promise((resolve) => void setTimeout(resolve, ms).unref());
 }

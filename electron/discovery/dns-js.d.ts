@@ -1,16 +1,16 @@
-/** dns-js 0.2.1, as far as this room uses it. */
+/** Types for the parts of dns-js 0.2.1 that discovery uses. */
 declare module 'dns-js' {
-  /** A question or a record; which of the optional fields there are depends on the type. */
+  /** A question or a record. The type determines which optional fields are present. */
   export interface PacketRecord {
     name: string;
     type: number;
     class: number;
     ttl?: number;
-    /** PTR: the name it leads to. TXT: the texts where it was read, an object of them where it is to be written. */
+    /** PTR: the target name. TXT: an array of strings when parsed, an object when encoding. */
     data?: string | readonly string[] | Readonly<Record<string, string>>;
-    /** A. */
+    /** A records only. */
     address?: string;
-    /** SRV. */
+    /** SRV records only. */
     port?: number;
     target?: string;
   }
@@ -35,7 +35,7 @@ declare module 'dns-js' {
     answer: PacketRecord[];
     authority: PacketRecord[];
     additional: PacketRecord[];
-    /** Throws on some malformed packets, and never returns from others. An array where bytes follow the packet. */
+    /** Throws on some malformed packets and hangs on others. Returns an array if there are trailing bytes. */
     static parse(bytes: Buffer): DNSPacket | DNSPacket[];
   }
 }

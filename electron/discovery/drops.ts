@@ -1,27 +1,27 @@
-/** What was dropped: counted by reason. */
+/** Counts dropped packets and other discovery failures by reason. */
 import type { PacketFault } from './packet-check.ts';
 
 export type DropReason =
   | PacketFault
-  /** More packets than one source, or all together, may have looked at in a second. */
+  /** The per-source or the global rate limit was exceeded. */
   | 'too many from one source'
   | 'too many from all sources'
-  /** From an address that is in no network of this machine. */
+  /** The source address is in none of this machine's subnets. */
   | 'not of this network'
-  /** An answer that did not come from port 5353 (RFC 6762 §6). */
+  /** A response that did not come from port 5353 (RFC 6762 §6). */
   | 'from another port'
-  /** The parser refused what the check let pass. */
+  /** The packet passed validation, but the parser rejected it. */
   | 'not parsed'
-  /** An instance whose texts are not what a workstation says. */
+  /** The TXT record is not a valid workstation announcement. */
   | 'malformed announcement'
-  /** A name with control characters or too long; what is left of it is kept. */
+  /** A name was too long or had control characters. The sanitised name is kept. */
   | 'text cleaned'
   | 'too many workstations'
   | 'too many workstations from one address'
   | 'too many addresses of one workstation'
-  /** Of what was to be said. */
+  /** Our own announcement is invalid. */
   | 'not announceable'
-  /** Of this machine. */
+  /** Local failures. */
   | 'interfaces unknown'
   | 'socket failed'
   | 'send failed';

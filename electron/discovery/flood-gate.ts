@@ -1,14 +1,19 @@
-/** How many packets are looked at: a flood costs no more than that, and comes in slices. Pure. */
+/**
+ * Limits how many packets are processed, so that the cost of a flood is bounded and spread over time. Pure.
+ */
 
-/** In a second. A workstation says at most two packets in it; a reflector repeats what a whole network says. */
+/** Packets per second. A workstation sends at most two, but an mDNS reflector relays a whole network. */
 const PER_SOURCE = 64;
 const WINDOW_MS = 1_000;
-/** Of all sources together in a slice, beside the first of each. */
+/** Packets per slice from all sources, not counting each source's first. */
 const FROM_ALL = 64;
-/** Sources of which the first packet is looked at all the same: a flood must not hide who is new. */
+/** Separate allowance per slice for each source's first packet, so that a flood cannot hide new peers. */
 const FIRST_OF = 128;
 const SLICE_MS = 100;
-/** A packet counts once for so many records, more than an announcement has: reading one of 192 takes some 7 ms. */
+/**
+ * This many records (more than an announcement has) count as one packet. Parsing 192 records takes about 7
+ * ms.
+ */
 const RECORDS_A_PACKET = 8;
 
 export type Admission = 'admitted' | 'too many from one source' | 'too many from all sources';
@@ -18,10 +23,15 @@ export class FloodGate {
   #sliceFrom = Number.NEGATIVE_INFINITY;
   #all = 0;
   #firsts = 0;
-  /** In this window. Bounded by the two limits: who is not admitted is not remembered either. */
+  /**
+   * Counts for the current window. Bounded by the two slice limits, since rejected sources are not stored.
+   */
   readonly #bySource = new Map<string, number>();
 
-  /** @param now milliseconds of a clock that only goes forward @param records as many as the packet claims, with its questions */
+  /**
+   * @param now monotonic time in ms
+   * @param records number of questions and records that the header declares
+   */
   admit(source: string, now: number, records = 1): Admission {
     const count = Math.max(1, Math.ceil(records / RECORDS_A_PACKET));
     this.#turn(now);

@@ -1,4 +1,4 @@
-/** A workstation on a network full of other people's packets, and of malicious ones, is there and finds others. */
+/** Tests that discovery keeps working on a network flooded with unrelated or malicious packets. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { RunningProcess } from '../testing/running-process.ts';
 import { until } from '../testing/until.ts';
@@ -7,11 +7,11 @@ import { Host, mayMakeNetworks, Switch } from './testing/namespaces.ts';
 import type { Stats } from './testing/node-program.ts';
 import { buildPrograms, type Programs } from './testing/programs.ts';
 
-/** Milliseconds; ours are far below, but a loaded machine may let a process wait. */
+/** Event loop delay in ms. Far above normal values, to allow for a loaded machine. */
 const MAX_DELAY = { p99: 100, max: 1_000 };
-/** Bytes of live objects that whatever was sent may leave. */
+/** Maximum heap growth in bytes after a flood. */
 const MAX_GROWTH = 8 * 1024 * 1024;
-/** From as many addresses as it takes to use up what is looked at in a second. */
+/** Enough source addresses to exhaust the global rate limit. */
 const ADDRESSES = Array.from({ length: 64 }, (_, n) => `10.77.1.${n + 1}`);
 
 let programs: Programs;
@@ -33,7 +33,7 @@ function flood(kind: string, count: number, addresses = ADDRESSES): RunningProce
   return attacker.run(process.execPath, [programs.flood, kind, String(count), addresses.join(',')]);
 }
 
-/** What it did to the workstation: whose time, memory and drops. */
+/** Checks the victim's event loop delay and heap growth, and returns its stats. */
 async function harm(): Promise<Stats> {
   const stats = await victim.stats();
   const total = Object.values(stats.drops).reduce((sum, count) => sum + count, 0);
@@ -45,7 +45,7 @@ async function harm(): Promise<Stats> {
   return stats;
 }
 
-describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes meanwhile, in', () => {
+describe.runIf(mayMakeNetworks)("discovery stays responsive and finds peers despite", () => {
   beforeAll(async () => {
     programs = await buildPrograms();
   });
@@ -62,7 +62,7 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     lan.remove();
   });
 
-  it('a flood of packets of other services', async () => {
+  it("a flood of packets for other services", async () => {
     const flooding = flood('foreign', 30_000, ['10.77.1.1']);
     const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
     await Promise.all([victim.sees(['friend']), friend.sees(['victim'])]);
@@ -71,7 +71,7 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     expect(drops).toEqual({ 'too many from one source': expect.any(Number) as number });
   });
 
-  it('a packet of 18 bytes that would hold its parser for ever', async () => {
+  it("an 18-byte packet that would hang the parser", async () => {
     const flooding = flood('self', 1, ['10.77.1.1']);
     await flooding.said(/^sent$/m);
     const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
@@ -79,7 +79,7 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     expect((await harm()).drops).toEqual({ 'bad name': 1 });
   });
 
-  it('announcements from addresses that are in no network of its own', async () => {
+  it("announcements from outside its subnets", async () => {
     const stranger = computer('192.168.9.1/24');
     const flooding = stranger.run(process.execPath, [programs.flood, 'many', '10', '192.168.9.1']);
     await flooding.said(/^sent$/m);
@@ -88,7 +88,7 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     expect((await harm()).drops).toEqual({ 'not of this network': 10 });
   });
 
-  it('100,000 packets with bytes changed at random, from 64 addresses', async () => {
+  it("100,000 fuzzed packets from 64 addresses", async () => {
     const flooding = flood('fuzz', 100_000);
     const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
     const seesFriend = () => victim.seen().some(({ node }) => node === 'friend');
@@ -100,11 +100,11 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     }
     expect(drops['too many from all sources']).toBeGreaterThan(0);
     expect(victim.isRunning).toBe(true);
-    // The friend hears the same flood, and the victim’s answer may be among what is too much for it.
+    // The peer receives the same flood, so its rate limit may drop the victim's response.
     await until('the victim', () => friend.seen().some(({ node }) => node === 'victim'));
   });
 
-  it('more workstations than there are: whom it knew stays, and the rest has an end', async () => {
+  it("a flood of fake workstations, keeping known peers and a bounded cache", async () => {
     const friend = await startNode(programs.node, computer('10.77.0.2/16'), 'friend');
     await victim.sees(['friend']);
     const flooding = flood('many', 20_000);
@@ -113,7 +113,7 @@ describe.runIf(mayMakeNetworks)('a workstation goes on, and finds who comes mean
     expect(victim.seen().length).toBeLessThanOrEqual(256);
     expect(victim.seen().map(({ node }) => node)).toContain('friend');
     expect(drops['too many workstations']).toBeGreaterThan(0);
-    // What comes within the flood's last second may still be one too many.
+    // A goodbye sent in the flood's last second could still be rate-limited.
     await new Promise((resolve) => setTimeout(resolve, 1_100));
     await friend.stop();
     await until('the friend gone', () => !victim.seen().some(({ node }) => node === 'friend'));

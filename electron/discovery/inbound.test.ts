@@ -9,8 +9,8 @@ function inbound() {
   return { drops, read };
 }
 
-describe('a datagram', () => {
-  it('becomes a packet, or nothing where it is of another service, and neither is counted', () => {
+describe("PacketReader", () => {
+  it("parses our packets and ignores other services without counting a drop", () => {
     const { drops, read } = inbound();
     expect(read(announcementPacket())?.answer).toHaveLength(3);
     expect(read(queryPacket())?.question).toHaveLength(1);
@@ -18,14 +18,14 @@ describe('a datagram', () => {
     expect(drops).toEqual([]);
   });
 
-  it('that answers is taken from port 5353 only, a question from any', () => {
+  it("accepts responses only from port 5353 and queries from any port", () => {
     const { drops, read } = inbound();
     expect(read(announcementPacket(), 40_000)).toBeNull();
     expect(drops).toEqual(['from another port']);
     expect(read(queryPacket(), 40_000)).not.toBeNull();
   });
 
-  it('that is malformed or too much is dropped, each counted by its reason', () => {
+  it("drops malformed and rate-limited datagrams and counts each by reason", () => {
     const { drops, read } = inbound();
     expect(read(Buffer.alloc(3))).toBeNull();
     expect(read(announcementPacket().subarray(0, -1))).toBeNull();

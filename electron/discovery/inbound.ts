@@ -1,4 +1,4 @@
-/** From a datagram to what it means: gate, check, parse. Nothing that comes from the network gets out as an error. */
+/** Rate-limits, validates and parses incoming datagrams. Never throws on network input. */
 import { DNSPacket } from 'dns-js';
 import { MDNS_PORT } from './dns.ts';
 import type { DropReason } from './drops.ts';
@@ -15,7 +15,7 @@ export class Inbound {
     this.#drop = drop;
   }
 
-  /** The packet in it, a question or an answer of this service; null: none of our business, or dropped and counted. */
+  /** Returns a query or response for our service, or null if the datagram is unrelated or was dropped. */
   read({ bytes, host, port }: Datagram, now: number): DNSPacket | null {
     const admission = this.#gate.admit(host, now, recordsIn(bytes));
     if (admission !== 'admitted') return this.#dropped(admission);

@@ -21,8 +21,8 @@ const v6 = (address: string, scopeid: number): NetworkInterfaceInfo => ({
 });
 const lo = v4('127.0.0.1', '255.0.0.0', true);
 
-describe('the links of a machine', () => {
-  it('are its interfaces with an IPv4 address, loopback only where it is wanted and last', () => {
+describe("listLinks", () => {
+  it("lists interfaces with an IPv4 address, with loopback last and only on request", () => {
     const interfaces = { lo: [lo], eth0: [v4('10.0.0.1'), v4('10.0.9.1')], wlan0: [v6('fe80::1', 3)] };
     expect(linksOf(interfaces, false).map(({ name, address }) => [name, address])).toEqual([
       ['eth0', '10.0.0.1'],
@@ -31,7 +31,7 @@ describe('the links of a machine', () => {
     expect(linksOf({ lo: [lo] }, false)).toEqual([]);
   });
 
-  it('are others with another address, network, or adapter of the same name', () => {
+  it("changes the key when the address, netmask or adapter changes", () => {
     const key = (...infos: NetworkInterfaceInfo[]) => linksOf({ eth0: infos }, false)[0]?.key;
     const same = key(v4('10.0.0.1'), v6('fe80::1', 3));
     expect(key(v4('10.0.0.1'), v6('fe80::1', 3))).toBe(same);
@@ -40,7 +40,7 @@ describe('the links of a machine', () => {
     expect(key(v4('10.0.0.1'), v6('fe80::1', 4))).not.toBe(same);
   });
 
-  it('know who is in their networks', () => {
+  it("matches addresses against all subnets of a link", () => {
     const [link] = linksOf({ eth0: [v4('192.168.1.10'), v4('10.0.0.1', '255.0.0.0')] }, false);
     for (const address of ['192.168.1.200', '10.250.1.1']) expect(isOn(link!, address)).toBe(true);
     for (const address of ['192.168.2.10', '11.0.0.1', '8.8.8.8']) expect(isOn(link!, address)).toBe(false);

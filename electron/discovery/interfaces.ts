@@ -1,8 +1,8 @@
-/** Which networks this machine is in, from what the operating system lists. Pure. */
+/** Derives this machine's network links from the operating system's interface list. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import { realFirst } from '../network-cards.ts';
 
-/** As many as get a socket: containers and virtual machines bring dozens. */
+/** Maximum number of links that get a socket. Containers and virtual machines can add dozens. */
 export const MAX_LINKS = 16;
 
 type Subnet = Readonly<{ network: number; mask: number }>;
@@ -10,18 +10,18 @@ type Subnet = Readonly<{ network: number; mask: number }>;
 /** An interface that is up and has an IPv4 address. */
 export type Link = Readonly<{
   name: string;
-  /** The address that is its first. */
+  /** The first IPv4 address. */
   address: string;
-  /** Whether it leads only to this machine itself. */
+  /** True for loopback. */
   internal: boolean;
   subnets: readonly Subnet[];
-  /** Another one: another interface, or other addresses of the same. */
+  /** Changes when the interface or its addresses change. */
   key: string;
 }>;
 
 export type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>;
 
-/** The links, loopback last and only where it is wanted. More than `MAX_LINKS` may come back. */
+/** Lists the links, with loopback last and only if requested. May return more than `MAX_LINKS`. */
 export function linksOf(interfaces: Interfaces, loopback: boolean): readonly Link[] {
   const links = realFirst(interfaces).flatMap(([name, infos = []]) => linkOf(name, infos) ?? []);
   const internal = links.filter((link) => link.internal);
@@ -33,7 +33,7 @@ function linkOf(name: string, infos: readonly NetworkInterfaceInfo[]): Link | nu
   const [first] = own;
   if (first === undefined) return null;
   const addresses = own.map(({ address, netmask }) => `${address}/${netmask}`);
-  // A link-local address tells the interface's index, and so one adapter from the next one of the same name.
+  // A link-local scope ID is the interface index, which distinguishes adapters with the same name.
   const scopes = infos.flatMap((info) => (info.family === 'IPv6' && info.scopeid ? [info.scopeid] : []));
   return {
     name,
@@ -47,13 +47,12 @@ function linkOf(name: string, infos: readonly NetworkInterfaceInfo[]): Link | nu
   };
 }
 
-/** Whether an IPv4 address lies in one of the link's networks. */
+/** Whether an IPv4 address is in one of the link's subnets. */
 export function isOn(link: Link, address: string): boolean {
   const value = number(address);
   return link.subnets.some(({ network, mask }) => (value & mask) === network);
 }
 
-/** Dotted decimal as 32 bits. */
 function number(address: string): number {
   let value = 0;
   for (const part of address.split('.')) value = (value << 8) | Number(part);

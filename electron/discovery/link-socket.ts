@@ -1,15 +1,15 @@
-/** One socket on 5353 for one link. Nothing that the operating system says about it is thrown. */
+/** The mDNS socket of one network link. Operating system errors go to the handlers and are never thrown. */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { GROUP, MDNS_PORT } from './dns.ts';
 import type { Link } from './interfaces.ts';
 
-/** Multicast DNS is sent so that a receiver can tell that it crossed no router (RFC 6762 §11). */
+/** IP TTL, which lets a receiver verify that the packet crossed no router (RFC 6762 §11). */
 const HOPS = 255;
 
 export type LinkSocketHandlers = Readonly<{
   open: () => void;
   datagram: (bytes: Buffer, remote: RemoteInfo) => void;
-  /** It is closed: the link went, or the port is held by somebody who does not share it. */
+  /** The socket closed because the link went down or another process holds the port exclusively. */
   failed: () => void;
   sendFailed: () => void;
 }>;
@@ -28,7 +28,7 @@ export class LinkSocket {
     this.#closed = new Promise((resolve) => this.#socket.once('close', resolve));
     this.#socket.on('error', () => this.#fail());
     this.#socket.on('message', handlers.datagram);
-    // Not to the link's address: multicast would not arrive there.
+    // A socket bound to the link's address would not receive multicast.
     this.#socket.bind(MDNS_PORT, '0.0.0.0', () => this.#joinGroup());
     this.#socket.unref();
   }
@@ -37,7 +37,7 @@ export class LinkSocket {
     return this.#state === 'open';
   }
 
-  /** Sends to everybody on the link. Resolves once it is on its way or certain not to be; never rejects. */
+  /** Multicasts on the link. Resolves once the send has succeeded or failed; never rejects. */
   send(bytes: Buffer): Promise<void> {
     if (this.#state !== 'open') return Promise.resolve();
     return new Promise((resolve) => {
@@ -49,21 +49,22 @@ export class LinkSocket {
   }
 
   /**
-   * Fails if the interface was replaced by one of the same name and addresses, which took the membership along.
-   * Elsewhere than on Linux it is not known what joining twice does, and nothing is asked.
+   * Fails the socket if the interface was replaced by one with the same name and addresses, which loses the
+   * group membership. Linux only: the effect of joining twice is unknown on other platforms.
    */
   probe(): void {
     if (this.#state !== 'open' || process.platform !== 'linux') return;
     try {
       this.#socket.addMembership(GROUP, this.link.address);
     } catch {
-      // EADDRINUSE: still a member. Anything else: the link is about to be seen gone.
+      // EADDRINUSE means we are still a member. Any other error means the link is down, which the next poll
+      // detects.
       return;
     }
     this.#fail();
   }
 
-  /** Resolves once it is closed. */
+  /** Resolves once the socket is closed. */
   close(): Promise<void> {
     if (this.#state !== 'closed') {
       this.#state = 'closed';
@@ -75,14 +76,14 @@ export class LinkSocket {
   #joinGroup(): void {
     if (this.#state !== 'opening') return;
     try {
-      // By the link's address, for there may be no route to the group.
+      // Name the interface explicitly, since there may be no route to the group.
       this.#socket.addMembership(GROUP, this.link.address);
       this.#socket.setMulticastInterface(this.link.address);
       this.#socket.setMulticastTTL(HOPS);
-      // Another workstation on this machine is to hear it too.
+      // Other workstations on this machine must receive the packets too.
       this.#socket.setMulticastLoopback(true);
     } catch {
-      // ENODEV and friends: the link went while the socket was opened.
+      // ENODEV or similar: the link went down while the socket was opening.
       this.#fail();
       return;
     }

@@ -1,4 +1,4 @@
-/** The sockets of all links, kept in step with the links that there are. */
+/** Keeps one socket open per network link as interfaces come and go. */
 import { networkInterfaces } from 'node:os';
 import type { DropReason } from './drops.ts';
 import { isOn, type Link, linksOf, MAX_LINKS } from './interfaces.ts';
@@ -8,7 +8,7 @@ export type Received = Readonly<{ bytes: Buffer; host: string; port: number; soc
 
 export type LinkSocketsHandlers = Readonly<{
   received: (received: Received) => void;
-  /** Somebody can be asked and told there from now on. */
+  /** The socket is ready to send. */
   opened: (socket: LinkSocket) => void;
   closed: (socket: LinkSocket) => void;
   drop: (reason: DropReason) => void;
@@ -17,7 +17,7 @@ export type LinkSocketsHandlers = Readonly<{
 export class LinkSockets {
   readonly #loopback: boolean;
   readonly #handlers: LinkSocketsHandlers;
-  /** By the link's key. */
+  /** Keyed by `Link.key`. */
   readonly #sockets = new Map<string, LinkSocket>();
 
   constructor(loopback: boolean, handlers: LinkSocketsHandlers) {
@@ -25,12 +25,12 @@ export class LinkSockets {
     this.#handlers = handlers;
   }
 
-  /** Those that are open. */
+  /** Returns the open sockets. */
   all(): readonly LinkSocket[] {
     return [...this.#sockets.values()].filter(({ isOpen }) => isOpen);
   }
 
-  /** Looks at the interfaces: closes what is gone, opens what is new or failed before. */
+  /** Polls the interfaces, closes the sockets of removed links and opens sockets for new or failed ones. */
   follow(): void {
     const links = this.#links();
     if (links === null) return;
@@ -42,7 +42,7 @@ export class LinkSockets {
     for (const [key, link] of wanted) if (!this.#sockets.has(key)) this.#open(key, link);
   }
 
-  /** Null where the system will not tell, as some sandboxes do not. */
+  /** Returns null if interfaces cannot be listed, as in some sandboxes. */
   #links(): readonly Link[] | null {
     try {
       return linksOf(networkInterfaces(), this.#loopback);
@@ -52,7 +52,7 @@ export class LinkSockets {
     }
   }
 
-  /** Resolves once all are closed. */
+  /** Resolves once all sockets are closed. */
   async close(): Promise<void> {
     const closing = [...this.#sockets].map(([key, socket]) => this.#forget(key, socket));
     await Promise.all(closing);
@@ -77,7 +77,10 @@ export class LinkSockets {
     return socket.close();
   }
 
-  /** Each socket on 5353 gets what comes in over any link; only the one whose network the sender is in takes it. */
+  /**
+   * Every socket on port 5353 receives datagrams from all links. Only the one on the sender's subnet handles
+   * them.
+   */
   #received(received: Received): void {
     const { host, socket } = received;
     if (!socket.isOpen) return;

@@ -1,23 +1,23 @@
-/** What others say, as mdns-js's Browser reads it, and the question that makes them say it. */
+/** Wraps the mdns-js Browser to build queries and read responses. */
 import { DNSPacket, DNSRecord, type PacketRecord } from 'dns-js';
 import Browser, { type ServiceUpdate } from 'mdns-js/lib/browser.js';
 import { ServiceType } from 'mdns-js/lib/service_type.js';
 import { ANSWER_FLAGS, IN, isOurs, SERVICE, SERVICE_TYPE, Type } from './dns.ts';
 import { Networking, packetsOf } from './networking.ts';
 
-/** One instance of the service as one packet told of it. */
+/** A service instance as described by one packet. */
 export type Told = Readonly<{ fullname: string; port: number; texts: readonly string[]; ttl: number }>;
 
 export class Listener {
   readonly #networking = new Networking();
   readonly #browser = new Browser(this.#networking, new ServiceType(SERVICE_TYPE));
 
-  /** The question for everybody. */
+  /** Builds the browse query. */
   question(): DNSPacket | null {
     return packetsOf(() => this.#browser.discover())[0] ?? null;
   }
 
-  /** All instances that an answer tells of in full: where one listens, and its texts. */
+  /** Returns every instance for which the response has both an SRV and a TXT record. */
   read(packet: DNSPacket, host: string, linkName: string): readonly Told[] {
     const told: Told[] = [];
     for (const { srv, txt } of instancesIn(packet)) {
@@ -26,7 +26,7 @@ export class Listener {
         told.push({ fullname, port, texts, ttl: Math.min(srv.ttl ?? 0, txt.ttl ?? 0) });
       };
       this.#browser.once('update', onUpdate);
-      // It tells of what is new to it, forgets nothing and knows no TTL: so everything is new to it, always.
+      // The Browser reports only new instances and ignores TTLs, so clear its cache before every packet.
       this.#browser.connections = {};
       this.#networking.deliver(onlyOf(srv, txt), host, linkName);
       this.#browser.off('update', onUpdate);
@@ -48,7 +48,7 @@ function instancesIn({ answer, additional }: DNSPacket): readonly Instance[] {
   });
 }
 
-/** Browser mixes all that a packet names, so it gets one instance at a time, and nothing that is not of it. */
+/** The Browser merges all instances in a packet, so it gets a separate packet for each. */
 function onlyOf(srv: PacketRecord, txt: PacketRecord): DNSPacket {
   const pointer = new DNSRecord(SERVICE, Type.PTR, IN);
   pointer.data = srv.name;

@@ -1,4 +1,4 @@
-/** mdns-js 1.0.3, as far as this room uses it. */
+/** Types for the parts of mdns-js 1.0.3 that discovery uses. */
 declare module 'mdns-js/lib/service_type.js' {
   export class ServiceType {
     constructor(type: string);
@@ -11,7 +11,7 @@ declare module 'mdns-js/lib/advertisement.js' {
   import type { EventEmitter } from 'node:events';
   import type { ServiceType } from 'mdns-js/lib/service_type.js';
 
-  /** Its fields may be set at any time: each packet is made anew from them. */
+  /** Fields may be changed at any time: every packet is rebuilt from them. */
   export default class Advertisement {
     constructor(
       networking: EventEmitter,
@@ -21,7 +21,7 @@ declare module 'mdns-js/lib/advertisement.js' {
     );
     port: number;
     options: { name: string; txt: Readonly<Record<string, string>> };
-    /** The instance's whole name. */
+    /** Fully qualified instance name. */
     alias: string;
     /** 0–2: probes to send before it publishes; 3: publishes at once. */
     status: number;
@@ -33,7 +33,7 @@ declare module 'mdns-js/lib/browser.js' {
   import { EventEmitter } from 'node:events';
   import type { ServiceType } from 'mdns-js/lib/service_type.js';
 
-  /** What one packet said of services, all that it named mixed. */
+  /** The merged data of all services in one packet. */
   export interface ServiceUpdate {
     fullname?: string;
     port?: number;
@@ -42,9 +42,9 @@ declare module 'mdns-js/lib/browser.js' {
 
   export default class Browser extends EventEmitter<{ update: [ServiceUpdate] }> {
     constructor(networking: EventEmitter, type: ServiceType);
-    /** What it has heard, by interface. Nothing is ever taken out. */
+    /** Cache of received data, by interface. Never evicted. */
     connections: Record<string, unknown>;
-    /** Sends one question. */
+    /** Sends one query. */
     discover(): void;
     stop(): void;
   }

@@ -1,16 +1,16 @@
 /**
- * What mdns-js takes for the network. It gets what was checked and narrowed before, and what it wants to send is
- * handed back to whoever made it want to: when, where and whether it is sent is decided elsewhere.
+ * Replaces the network layer of mdns-js. It is fed validated, filtered packets, and its outgoing packets are
+ * returned to the caller, which decides whether, when and where to send them.
  *
- * mdns-js keeps one list of all advertisements of a process for ever and sends for all of them through whichever
- * network came last. So what it sends is taken here for the whole process, and told apart by the speaker.
+ * mdns-js keeps a permanent, process-wide list of advertisements and sends them all through the most recent
+ * network. Packets are therefore captured process-wide, and each advertiser picks out its own.
  */
 import { EventEmitter } from 'node:events';
 import type { DNSPacket } from 'dns-js';
 
 let taken: DNSPacket[] | null = null;
 
-/** The packets that mdns-js sends while this runs, from whichever network. */
+/** Returns the packets that mdns-js sends, on any network, while `action` runs. */
 export function packetsOf(act: () => void): readonly DNSPacket[] {
   const packets: DNSPacket[] = [];
   taken = packets;
@@ -23,17 +23,17 @@ export function packetsOf(act: () => void): readonly DNSPacket[] {
 }
 
 export class Networking extends EventEmitter {
-  /** Gives mdns-js a packet, as come over that link. */
+  /** Passes a packet to mdns-js as if it had arrived on the given link. */
   deliver(packet: DNSPacket, host: string, linkName: string): void {
     this.emit('packets', [packet], { address: host }, { networkInterface: linkName, interfaceIndex: 0 });
   }
 
-  /** Called by mdns-js. What it sends by timers of its own is repeated by ours, and not sent. */
+  /** Called by mdns-js. Packets from its own timers are discarded, since we schedule repeats ourselves. */
   send(packet: DNSPacket): void {
     taken?.push(packet);
   }
 
-  /** Called by mdns-js, which goes on once the network is ready: it always is. */
+  /** Called by mdns-js to wait for the network, which is always ready. */
   addUsage(_user: unknown, ready: () => void): void {
     ready();
   }

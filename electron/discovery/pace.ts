@@ -1,4 +1,4 @@
-/** Does something when asked, but never twice in a second (RFC 6762 §5.2, §6); what is asked meanwhile is one. */
+/** Runs an action at most once a second (RFC 6762 §5.2, §6), coalescing the requests in between. */
 const APART_MS = 1_000;
 
 export class Pace {
@@ -10,7 +10,7 @@ export class Pace {
     this.#act = act;
   }
 
-  /** Within `delay` milliseconds, or as soon as the last time is a second ago. */
+  /** Runs the action after `delay` ms or a second after the last run, whichever is later. */
   within(delay: number): void {
     if (this.#timer !== undefined) return;
     const wait = Math.max(delay, this.#last + APART_MS - performance.now());
@@ -18,7 +18,7 @@ export class Pace {
     else this.#timer = setTimeout(() => this.#now(), wait).unref();
   }
 
-  /** At once, whatever was before: for what is new. */
+  /** Runs the action immediately, bypassing the throttle. For new information. */
   now(): void {
     this.stop();
     this.#now();

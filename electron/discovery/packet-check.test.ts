@@ -5,23 +5,23 @@ import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { checkPacket } from './packet-check.ts';
 import { announcementPacket, foreignPacket, header, name, queryPacket, record } from './testing/packets.ts';
 
-/** Parses what passed as the product does, and fails where the parser would have been led astray. */
+/** Parses a packet as production does, and throws if the parser misreads its length. */
 function parse(bytes: Buffer): DNSPacket {
   const packet = DNSPacket.parse(bytes);
   if (Array.isArray(packet)) throw new Error('read as several packets');
   return packet;
 }
 
-describe('a datagram', () => {
-  it('that asks for workstations or tells of one passes, and is parsed to what it says', () => {
+describe("checkPacket", () => {
+  it("accepts our queries and announcements, which then parse correctly", () => {
     for (const bytes of [queryPacket(), announcementPacket()]) expect(checkPacket(bytes)).toBe('ours');
     const { answer } = parse(announcementPacket({ port: 7_123 }));
     expect(answer.find(({ type }) => type === 33)).toMatchObject({ port: 7_123 });
   });
 
-  it('of other services is none of our business, whatever our parser would make of it', () => {
+  it("reports other services as foreign, even if dns-js would misparse them", () => {
     expect(checkPacket(foreignPacket())).toBe('foreign');
-    // A text of 200 bytes, which others may say and dns-js takes for a pointer.
+    // A 200-byte TXT string is valid, but dns-js mistakes its length for a pointer.
     const long = record(
       'printer._ipp._tcp.local',
       16,
@@ -30,7 +30,7 @@ describe('a datagram', () => {
     expect(checkPacket(Buffer.concat([header({ answers: 1 }), long]))).toBe('foreign');
   });
 
-  it('whose name is a pointer to itself is stopped: 18 bytes that would hold the parser for ever', () => {
+  it("rejects the 18-byte self-referencing name that would hang the parser", () => {
     const bytes = Buffer.concat([header({ questions: 1 }), Buffer.from([0xc0, 12, 0, 12, 0, 1])]);
     expect(bytes).toHaveLength(18);
     expect(checkPacket(bytes)).toBe('bad name');
@@ -40,14 +40,14 @@ describe('a datagram', () => {
     ['forward', [0xc0, 14, 0, 0, 12, 0, 1]],
     ['into the header', [0xc0, 2, 0, 12, 0, 1]],
     ['beyond the packet', [0xff, 0xff, 0, 12, 0, 1]],
-    ['back into the labels that it ends', [1, 97, 1, 98, 0xc0, 14, 0, 12, 0, 1]],
-    ['cut in the middle', [0xc0]],
-  ])('with a pointer %s is stopped', (_what, bytes) => {
+    ['into its own labels', [1, 97, 1, 98, 0xc0, 14, 0, 12, 0, 1]],
+    ['that is truncated', [0xc0]],
+  ])("rejects a pointer %s", (_what, bytes) => {
     expect(checkPacket(Buffer.concat([header({ questions: 1 }), Buffer.from(bytes)]))).toBe('bad name');
   });
 
-  it('with more pointers in a row than compression needs is stopped', () => {
-    /** A record whose name is reached over so many pointers, each of which leads to the one before. */
+  it("rejects a chain of more than 16 pointers", () => {
+    /** Builds a record whose name is reached through a chain of `pointers` backward pointers. */
     const chained = (pointers: number) => {
       const data = 12 + 1 + 10;
       const pointer = (n: number) => Buffer.from([0xc0, n === 0 ? data : data + 2 * n - 1]);
@@ -61,7 +61,7 @@ describe('a datagram', () => {
     expect(checkPacket(chained(17))).toBe('bad name');
   });
 
-  it('with a label above 63 bytes or a name above 255 is stopped', () => {
+  it("rejects labels over 63 bytes and names over 255", () => {
     const question = (labels: Buffer) =>
       Buffer.concat([header({ questions: 1 }), labels, Buffer.from([0, 12, 0, 1])]);
     const label = (length: number) => Buffer.concat([Buffer.from([length]), Buffer.alloc(length, 97)]);
@@ -72,7 +72,7 @@ describe('a datagram', () => {
     expect(checkPacket(question(Buffer.concat([...full, label(62), end])))).toBe('bad name');
   });
 
-  it('that is too long, too short, or no question or answer is stopped', () => {
+  it("rejects a packet that is too long, too short, or neither query nor response", () => {
     expect(checkPacket(Buffer.alloc(9_001))).toBe('packet too long');
     expect(checkPacket(Buffer.alloc(11))).toBe('packet too short');
     expect(checkPacket(Buffer.alloc(0))).toBe('packet too short');
@@ -80,7 +80,7 @@ describe('a datagram', () => {
     expect(checkPacket(header({ flags: 0x8403 }))).toBe('neither query nor answer');
   });
 
-  it('that claims more records than it has, or than anybody needs, is stopped', () => {
+  it("rejects excessive or overstated record counts", () => {
     expect(checkPacket(header({ answers: 65_535 }))).toBe('too many records');
     expect(checkPacket(header({ questions: 33 }))).toBe('too many records');
     expect(checkPacket(Buffer.concat([header({ questions: 2 }), queryPacket().subarray(12)]))).toBe(
@@ -88,7 +88,7 @@ describe('a datagram', () => {
     );
   });
 
-  it('with data beyond its end, or bytes behind it, is stopped', () => {
+  it("rejects truncated records and trailing bytes", () => {
     const whole = announcementPacket();
     expect(checkPacket(whole.subarray(0, -1))).toBe('record beyond the packet');
     expect(checkPacket(Buffer.concat([whole, Buffer.from([0])]))).toBe('bytes behind the last record');
@@ -96,28 +96,28 @@ describe('a datagram', () => {
 
   it.each([
     ['an address of 3 bytes', 1, Buffer.from([1, 2, 3])],
-    ['a text that is longer than its record', 16, Buffer.from([9, 97])],
-    ['texts of which one is empty', 16, Buffer.from([1, 97, 0, 1, 97])],
-    ['no text at all', 16, Buffer.alloc(0)],
+    ['a TXT string longer than its record', 16, Buffer.from([9, 97])],
+    ['an empty TXT string among others', 16, Buffer.from([1, 97, 0, 1, 97])],
+    ['an empty TXT record', 16, Buffer.alloc(0)],
     [
-      'a text that would be taken for a pointer',
+      'a TXT length that looks like a pointer',
       16,
       Buffer.concat([Buffer.from([192]), Buffer.alloc(192, 97)]),
     ],
     ['a service without a target', 33, Buffer.from([0, 0, 0, 0, 1, 1])],
     ['a target that ends before its record', 33, Buffer.from([0, 0, 0, 0, 1, 1, 0, 0])],
-    ['a pointer that leads to itself in its data', 12, Buffer.from([0xc0, 50])],
+    ['a self-referencing pointer in its data', 12, Buffer.from([0xc0, 50])],
     ['an option that is longer than its record', 41, Buffer.from([0, 1, 0, 9])],
-  ])('with %s is stopped if it is ours', (_what, type, data) => {
+  ])("rejects a packet for our service with %s", (_what, type, data) => {
     const bytes = Buffer.concat([header({ answers: 1 }), record('x._printraft._tcp.local', type, data)]);
     expect(checkPacket(bytes)).toBe('record of another shape');
   });
 });
 
-describe('whatever comes from a network', () => {
+describe("checkPacket (fuzzed)", () => {
   const valid = [queryPacket(), announcementPacket(), foreignPacket(), compressed()];
 
-  /** A valid packet with bytes changed, cut out, doubled or put in. */
+  /** A valid packet with bytes changed, removed, duplicated or inserted. */
   const mutated = fc
     .record({
       packet: fc.constantFrom(...valid),
@@ -142,7 +142,7 @@ describe('whatever comes from a network', () => {
       }, Buffer.from(packet)),
     );
 
-  it('is judged, and what passes is parsed to one packet without hanging or throwing', () => {
+  it("accepts only mutations that parse to one packet without hanging or throwing", () => {
     let passed = 0;
     fc.assert(
       fc.property(mutated, (bytes) => {
@@ -153,11 +153,11 @@ describe('whatever comes from a network', () => {
       }),
       { numRuns: 20_000 },
     );
-    // The property would say nothing if nothing passed.
+    // Guard against the property holding vacuously.
     expect(passed).toBeGreaterThan(500);
   });
 
-  it('even noise', () => {
+  it("handles random bytes", () => {
     const noise = fc.uint8Array({ maxLength: 600 }).map((bytes) => Buffer.from(bytes));
     const behindHeader = noise.map((bytes) => Buffer.concat([header({ questions: 1, answers: 2 }), bytes]));
     fc.assert(
@@ -169,7 +169,7 @@ describe('whatever comes from a network', () => {
   });
 });
 
-/** As other programs write it: names by pointers to earlier ones, several sections, options at the end. */
+/** A packet as other implementations write it: compressed names, several sections and a final OPT record. */
 function compressed(): Buffer {
   const service = name('_printraft._tcp.local');
   const pointer = Buffer.from([0xc0, 12]);

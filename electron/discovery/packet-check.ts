@@ -1,7 +1,7 @@
 /**
- * Whether a datagram may be given to mdns-js's parser, dns-js. That one follows compression pointers wherever they
- * lead (18 bytes hold it for ever), and reads some records by other lengths than they state, so that what lies
- * behind is read from the wrong place. What passes here is read there exactly as it was read here. Pure.
+ * Checks that a datagram is safe to pass to dns-js, the parser of mdns-js. dns-js follows compression
+ * pointers without limit (18 bytes can hang it) and ignores the declared length of some records, misreading
+ * everything after them. It reads any packet accepted here exactly as this check does. Pure.
  */
 import { ALL_SERVICES, HEADER_BYTES, isOurs, MAX_LABEL, MAX_NAME, Type } from './dns.ts';
 
@@ -15,29 +15,31 @@ export type PacketFault =
   | 'bytes behind the last record'
   | 'record of another shape';
 
-/** `ours`: speaks of workstations and can be parsed. `foreign`: well-formed, and none of our business. */
+/** `ours`: concerns our service and is safe to parse. `foreign`: well-formed but unrelated. */
 export type PacketVerdict = 'ours' | 'foreign' | PacketFault;
 
 /** RFC 6762 §17. */
 const MAX_BYTES = 9000;
 const MAX_QUESTIONS = 32;
 const MAX_RECORDS = 192;
-/** Compression needs one or two; each costs time and adds nothing to a name's length. */
+/** Compression needs one or two. Pointers cost time but do not count towards the name length limit. */
 const MAX_POINTERS = 16;
-/** dns-js takes the length of a text for a pointer from here on. */
+/** dns-js mistakes a larger TXT string length for a pointer. */
 const MAX_TEXT = 0xbf;
 /** Opcode and response code: zero in multicast DNS (RFC 6762 §18). */
 const CODES = 0x780f;
 
-/** How many questions and records `checkPacket` and the parser would go through, by the header alone. */
+/**
+ * Returns how many questions and records `checkPacket` and the parser would read, according to the header.
+ */
 export function recordsIn(bytes: Buffer): number {
   if (bytes.length < HEADER_BYTES) return 0;
   const claimed = [4, 6, 8, 10].reduce((sum, at) => sum + bytes.readUInt16BE(at), 0);
-  // One that claims more is refused before any of them is read.
+  // A packet that declares more is rejected before any record is read.
   return claimed > MAX_QUESTIONS + MAX_RECORDS ? 0 : claimed;
 }
 
-/** Judges a datagram as it came from a socket, in time linear in its size. */
+/** Validates a raw datagram in time linear in its size. */
 export function checkPacket(bytes: Buffer): PacketVerdict {
   if (bytes.length > MAX_BYTES) return 'packet too long';
   if (bytes.length < HEADER_BYTES) return 'packet too short';
@@ -48,7 +50,7 @@ export function checkPacket(bytes: Buffer): PacketVerdict {
 
   let at = HEADER_BYTES;
   let ours = false;
-  // A label stands in one piece in whatever names it, so most packets need no name spelt out.
+  // Compression never splits a label, so this search avoids decoding names in most packets.
   const mayBeOurs = bytes.includes('_printraft') || bytes.includes('_services');
   let fits = true;
   for (let n = 0; n < questions + records; n += 1) {
@@ -74,14 +76,14 @@ export function checkPacket(bytes: Buffer): PacketVerdict {
 type Name = Readonly<{ text: string; end: number }>;
 
 /**
- * The name at an offset, empty unless it is to be spelt out, and where it ends there; null where it breaks
- * RFC 1035 §3.1 or §4.1.4.
+ * Reads the name at `from` and returns where it ends, with its text if `decode` is set. Returns null if it
+ * violates RFC 1035 §3.1 or §4.1.4.
  */
 function readName(bytes: Buffer, from: number, isSpelt = false): Name | null {
   const labels: string[] = [];
   let at = from;
   let end = -1;
-  /** Where this run of labels began: a pointer must lead before it, or it could lead to itself. */
+  /** Start of the current run of labels. A pointer must point before it, which rules out loops. */
   let run = from;
   let length = 1;
   for (let pointers = 0; ;) {
@@ -105,7 +107,10 @@ function readName(bytes: Buffer, from: number, isSpelt = false): Name | null {
   }
 }
 
-/** Whether dns-js, which looks at the stated length of few types, ends where the record does. */
+/**
+ * Whether dns-js, which ignores the declared length for most types, would stop exactly at the end of the
+ * record.
+ */
 function hasShape(bytes: Buffer, type: number, start: number, end: number): boolean {
   const size = end - start;
   switch (type) {
@@ -129,7 +134,7 @@ function hasShape(bytes: Buffer, type: number, start: number, end: number): bool
     case Type.TXT:
       return hasTexts(bytes, start, end);
     case Type.OPT:
-      // Without options it is read as if what follows were one.
+      // dns-js reads the bytes after an empty OPT record as an option.
       return size === 0 ? end === bytes.length : size >= 4 && bytes.readUInt16BE(start + 2) === size - 4;
     case Type.TLSA:
       return size >= 3;
@@ -143,7 +148,7 @@ function hasTexts(bytes: Buffer, start: number, end: number): boolean {
   let at = start;
   while (at < end) {
     const length = bytes[at];
-    // An empty text between others ends them for dns-js.
+    // dns-js stops at an empty string.
     if (length === undefined || length === 0 || length > MAX_TEXT) return false;
     at += 1 + length;
   }

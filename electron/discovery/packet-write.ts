@@ -7,23 +7,23 @@ import { type Answer, AUTHORITATIVE_ANSWER, encode } from 'dns-packet';
 import { HEADER_BYTES, IN, Type } from './dns.ts';
 
 export type Saying = Readonly<{
-  /** Seconds that what is said may be kept; 0 takes it back. */
+  /** In seconds. 0 withdraws the announcement. */
   ttl: number;
-  /** This machine's address on that very link, the only one that is told there; null: none. */
+  /** This machine's address on the link, the only one advertised there. Null for none. */
   address: string | null;
 }>;
 
-/** A pointer to where the first question's name begins. */
+/** Compression pointer to the name of the first question. */
 const QUESTION = Buffer.from([0xc0, HEADER_BYTES]);
 
-/** An answer that whoever asks has already. */
+/** An answer that the querier already has. */
 export type Known = Readonly<{
   instance: string;
-  /** Seconds for which it still holds. */
+  /** Remaining TTL in seconds. */
   ttl: number;
 }>;
 
-/** What goes through any network in one piece. */
+/** Small enough to avoid fragmentation. */
 const MAX_QUERY_BYTES = 1_440;
 
 /** Offset of the answer count in the header (RFC 1035 §4.1.1). */

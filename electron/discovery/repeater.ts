@@ -1,16 +1,16 @@
-/** Does something at once and then again and again, in intervals of its own. */
+/** Runs an action immediately and then repeatedly, at varying intervals. */
 export class Repeater {
   readonly #act: () => void;
   readonly #delay: (times: number) => number;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param delay milliseconds until the next time, after so many since `restart` */
+  /** @param delay returns the ms until the next run, given the number of runs since `restart` */
   constructor(act: () => void, delay: (times: number) => number) {
     this.#act = act;
     this.#delay = delay;
   }
 
-  /** Begins, or begins anew. */
+  /** Starts or restarts the sequence. */
   restart(): void {
     this.stop();
     this.#turn(1);

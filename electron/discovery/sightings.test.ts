@@ -17,8 +17,8 @@ function table() {
   return { drops, sightings: new Sightings((reason) => drops.push(reason)) };
 }
 
-describe('a workstation that was heard', () => {
-  it('is there until its time is over, and longer each time that it is heard again', () => {
+describe("PeerCache", () => {
+  it("keeps a peer until its TTL expires and renews it on each announcement", () => {
     const { sightings } = table();
     expect(sightings.heard(said('a'), '10.0.0.1', 120, 0)).toBe(true);
     expect(sightings.heard(said('a'), '10.0.0.1', 120, 60_000)).toBe(false);
@@ -28,7 +28,7 @@ describe('a workstation that was heard', () => {
     expect(sightings.list()).toEqual([]);
   });
 
-  it('is gone at once when it takes itself back, and a stranger cannot take it back', () => {
+  it("removes a peer on a goodbye, but only from its own address", () => {
     const { sightings } = table();
     sightings.heard(said('a'), '10.0.0.1', 120, 0);
     expect(sightings.heard(said('a'), '10.0.0.66', 0, 1)).toBe(false);
@@ -37,7 +37,7 @@ describe('a workstation that was heard', () => {
     expect(sightings.list()).toEqual([]);
   });
 
-  it('under two addresses has both, the newer first, each with its own end', () => {
+  it("lists addresses newest first and expires each separately", () => {
     const { sightings } = table();
     sightings.heard(said('a'), '10.0.0.1', 120, 0);
     expect(sightings.heard(said('a'), '10.0.0.2', 120, 60_000)).toBe(true);
@@ -46,7 +46,7 @@ describe('a workstation that was heard', () => {
     expect(sightings.list()[0]?.hosts).toEqual(['10.0.0.2']);
   });
 
-  it('can change what it says; somebody else at another address cannot', () => {
+  it("lets a peer update its announcement, but not from another address", () => {
     const { sightings } = table();
     sightings.heard(said('a'), '10.0.0.1', 120, 0);
     expect(sightings.heard(said('a', { shop: 'New' }), '10.0.0.1', 120, 1)).toBe(true);
@@ -54,15 +54,15 @@ describe('a workstation that was heard', () => {
     expect(sightings.list()[0]).toMatchObject({ shop: 'New', port: 7_100, hosts: ['10.0.0.66', '10.0.0.1'] });
   });
 
-  it('is not believed for longer than ten minutes, whatever it claims', () => {
+  it("caps the TTL at ten minutes", () => {
     const { sightings } = table();
     sightings.heard(said('a'), '10.0.0.1', 0xffff_ffff, 0);
     expect(sightings.expire(600_000)).toBe(true);
   });
 });
 
-describe('what need not be said again', () => {
-  it('is who was heard on that link, for what is left of its time', () => {
+describe("PeerCache.fresh", () => {
+  it("returns the peers on a link with their remaining TTL", () => {
     const { sightings } = table();
     sightings.heard(said('a'), '10.0.0.1', 120, 0);
     sightings.heard(said('a'), '10.1.0.1', 120, 50_000);
@@ -76,8 +76,8 @@ describe('what need not be said again', () => {
   });
 });
 
-describe('a flood of workstations', () => {
-  it('fills a table that does not grow, and drives nobody out who was there before', () => {
+describe("PeerCache under a flood", () => {
+  it("stays bounded and evicts no existing peer", () => {
     const { drops, sightings } = table();
     sightings.heard(said('first'), '10.0.0.1', 120, 0);
     for (let n = 0; n < 2_000; n += 1) sightings.heard(said(`n${n}`), `10.0.1.${n % 200}`, 120, 0);
@@ -86,7 +86,7 @@ describe('a flood of workstations', () => {
     expect(drops.filter((reason) => reason === 'too many workstations')).toHaveLength(2_000 - 255);
   });
 
-  it('from one address fills a quarter of it; one of many addresses keeps few', () => {
+  it("limits peers per address and addresses per peer", () => {
     const { drops, sightings } = table();
     for (let n = 0; n < 100; n += 1) sightings.heard(said(`n${n}`), '10.0.0.66', 120, 0);
     expect(sightings.list()).toHaveLength(64);
@@ -97,7 +97,7 @@ describe('a flood of workstations', () => {
     );
   });
 
-  it('in any order changes nothing without saying so', () => {
+  it("reports every change, in any order of events", () => {
     const step = fc.record({
       node: fc.constantFrom('a', 'b', 'c'),
       host: fc.constantFrom('10.0.0.1', '10.0.0.2'),
@@ -111,7 +111,7 @@ describe('a flood of workstations', () => {
         let [now, before] = [0, sightings.list()];
         const check = (changed: boolean) => {
           const after = sightings.list();
-          // What a second address says is kept, and shows only once the first is gone.
+          // Data from a second address is stored but only shows once the first is gone.
           if (!changed) expect(after).toEqual(before);
           before = after;
         };

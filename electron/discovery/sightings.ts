@@ -1,12 +1,12 @@
-/** Who has been heard, from where, and for how long that holds. Bounded in every direction. Pure. */
+/** Bounded cache of discovered peers, with an expiry time for each address. Pure. */
 import type { DropReason } from './drops.ts';
 import type { Announcement, Sighting } from './types.ts';
 
 const MAX_NODES = 256;
-/** Several workstations on one machine are possible, and a demonstration has three. */
+/** One machine can run several workstations; the demo runs three. */
 const MAX_NODES_OF_HOST = 64;
 const MAX_HOSTS_OF_NODE = 4;
-/** Whatever a packet claims, it is not believed for longer. */
+/** Longer TTLs are capped to this. */
 const MAX_TTL_SECONDS = 600;
 
 export type Fresh = Readonly<{ node: string; seconds: number }>;
@@ -14,10 +14,10 @@ export type Fresh = Readonly<{ node: string; seconds: number }>;
 type Heard = Readonly<{ announcement: Announcement; until: number }>;
 
 export class Sightings {
-  /** By node, then by the address that it was heard from; longest known first. */
+  /** By node, then by source address, oldest first. */
   readonly #nodes = new Map<string, Map<string, Heard>>();
   readonly #count: (reason: DropReason) => void;
-  /** Nothing expires sooner. */
+  /** No entry expires before this time. */
   #holdsUntil = Infinity;
 
   constructor(count: (reason: DropReason) => void) {
@@ -25,9 +25,9 @@ export class Sightings {
   }
 
   /**
-   * Takes in an announcement; a TTL of 0 takes back what came from that very address, and nothing else.
+   * Records an announcement. A TTL of 0 removes only the entry from the same address.
    * @param ttl seconds
-   * @param now milliseconds of a clock that only goes forward
+   * @param now monotonic time in ms
    * @returns whether `list` changed
    */
   heard(announcement: Announcement, host: string, ttl: number, now: number): boolean {
@@ -47,7 +47,10 @@ export class Sightings {
     return before === undefined || !isSame(before.announcement, announcement);
   }
 
-  /** Removes what has expired. @returns whether `list` changed */
+  /**
+   * Removes expired entries.
+   * @returns whether `list` changed
+   */
   expire(now: number): boolean {
     if (now < this.#holdsUntil) return false;
     this.#holdsUntil = Infinity;
@@ -61,12 +64,18 @@ export class Sightings {
     return hasChanged;
   }
 
-  /** Removes a node, wherever it was heard. @returns whether `list` changed */
+  /**
+   * Removes a node with all its addresses.
+   * @returns whether `list` changed
+   */
   forget(node: string): boolean {
     return this.#nodes.delete(node);
   }
 
-  /** Everybody, hosts newest first. Name and port are those from the longest known host, which a newcomer cannot change. */
+  /**
+   * Lists all peers, each with its newest address first. Name and port come from the oldest address, so a new
+   * sender cannot change them.
+   */
   list(): readonly Sighting[] {
     return [...this.#nodes.values()].flatMap((hosts) => {
       const [first] = hosts.values();
@@ -74,7 +83,7 @@ export class Sightings {
     });
   }
 
-  /** Who was heard from addresses of a kind, and for how many seconds that still holds; longest first. */
+  /** Lists the peers at matching addresses with their remaining TTL, longest first. */
   fresh(isOfKind: (host: string) => boolean, now: number): readonly Fresh[] {
     const nodes = [...this.#nodes].map(([node, hosts]) => {
       const ends = [...hosts].flatMap(([host, { until }]) => (isOfKind(host) ? [until] : []));

@@ -22,7 +22,7 @@ function spoken(said: Announcement) {
   return { instance: instanceOf(said.node), port: said.port, texts };
 }
 
-/** What others read in what a speaker says. */
+/** Encodes the advertiser's packet and decodes it as a peer would. */
 function understood(speaker: Speaker, ttl = 120) {
   const packet = speaker.packet();
   if (packet === null) return null;
@@ -33,8 +33,8 @@ function understood(speaker: Speaker, ttl = 120) {
     .map((told) => [told.ttl, readTexts(told.fullname, told.port, told.texts)?.announcement]);
 }
 
-describe('a speaker', () => {
-  it('says what it was last given, and nothing after null', () => {
+describe("Advertiser", () => {
+  it("advertises the latest value, and nothing after null", () => {
     const speaker = new Speaker();
     expect(understood(speaker)).toBeNull();
     const steps = [
@@ -53,7 +53,7 @@ describe('a speaker', () => {
     expect(understood(speaker)).toEqual([[120, announcement()]]);
   });
 
-  it('says nothing of another one in the same process', () => {
+  it("is independent of other advertisers in the process", () => {
     const [one, other] = [new Speaker(), new Speaker()];
     one.set(spoken(announcement()));
     other.set(spoken(announcement({ node: 'node-2' })));
@@ -62,7 +62,7 @@ describe('a speaker', () => {
     expect(understood(other)).toEqual([[120, announcement({ node: 'node-2' })]]);
   });
 
-  it('flushes nobody else: records that several share come without the bit for that', () => {
+  it("does not set the cache-flush bit on shared records", () => {
     const speaker = new Speaker();
     speaker.set(spoken(announcement()));
     const packet = DNSPacket.parse(
@@ -77,7 +77,7 @@ describe('a speaker', () => {
     expect(packet.additional).toMatchObject([{ address: '10.0.0.1' }]);
   });
 
-  it('answers questions for its service, all services and itself, unless the answer is known', () => {
+  it("answers queries for its service, all services and its instance, unless the answer is known", () => {
     const speaker = new Speaker();
     const service = { name: '_printraft._tcp.local', type: 12 };
     expect(speaker.isAsked(service)).toBe(false);
@@ -95,8 +95,8 @@ describe('a speaker', () => {
   });
 });
 
-describe('a listener', () => {
-  it('asks for the service, without the bit that asks a recursive server', () => {
+describe("ServiceBrowser", () => {
+  it("queries for the service without the recursion bit", () => {
     const bytes = writeQuery(new Listener().question()!);
     expect(checkPacket(bytes)).toBe('ours');
     expect(bytes.readUInt16BE(2)).toBe(0);
@@ -105,7 +105,7 @@ describe('a listener', () => {
     ]);
   });
 
-  it('says in its question whom it knows, so that those need not answer', () => {
+  it("includes known answers in the query", () => {
     const speaker = new Speaker();
     speaker.set(spoken(announcement()));
     const known = [{ instance: 'node-1', ttl: 90 }];
@@ -122,7 +122,7 @@ describe('a listener', () => {
     expect((DNSPacket.parse(full) as DNSPacket).answer.length).toBeGreaterThan(24);
   });
 
-  it('keeps apart what one packet tells of several, and keeps nothing of it', () => {
+  it("separates the instances in one packet and caches nothing", () => {
     const packets = ['node-1', 'node-2'].map((node, n) => {
       const speaker = new Speaker();
       speaker.set(spoken(announcement({ node, port: 7_100 + n })));

@@ -1,4 +1,4 @@
-/** What a workstation says of itself, as mdns-js's Advertisement words it. */
+/** Wraps the mdns-js Advertisement to build this workstation's announcements. */
 import { DNSPacket, DNSRecord, type PacketRecord } from 'dns-js';
 import Advertisement from 'mdns-js/lib/advertisement.js';
 import { ServiceType } from 'mdns-js/lib/service_type.js';
@@ -6,7 +6,7 @@ import { ALL_SERVICES, IN, SERVICE, SERVICE_TYPE, Type } from './dns.ts';
 import { Networking, packetsOf } from './networking.ts';
 import type { Texts } from './texts.ts';
 
-/** Without probes: names follow from ids, which nobody else can have (RFC 6762 §8.1). */
+/** Instance names derive from unique node IDs, so probing (RFC 6762 §8.1) is unnecessary. */
 const PUBLISHES_AT_ONCE = 3;
 
 export type Spoken = Readonly<{ instance: string; port: number; texts: Texts }>;
@@ -14,10 +14,10 @@ export type Spoken = Readonly<{ instance: string; port: number; texts: Texts }>;
 export class Speaker {
   readonly #networking = new Networking();
   #spoken: Spoken | null = null;
-  /** One for ever, for mdns-js forgets none; its fields change. */
+  /** Created once and then mutated, because mdns-js never releases an advertisement. */
   #advertisement: Advertisement | null = null;
 
-  /** What is said from now on; null: nothing. */
+  /** Sets the service to advertise, or null for none. */
   set(spoken: Spoken | null): void {
     this.#spoken = spoken;
     if (spoken === null) return;
@@ -36,25 +36,24 @@ export class Speaker {
     }
   }
 
-  /** The packet that says it, made by mdns-js as the answer to a question; null: nothing is said. */
+  /** Builds the announcement by having mdns-js answer a query. Returns null if nothing is advertised. */
   packet(): DNSPacket | null {
     const spoken = this.#spoken;
     if (spoken === null) return null;
     const query = new DNSPacket();
     query.question.push(new DNSRecord(SERVICE, Type.PTR, IN));
     const packets = packetsOf(() => this.#networking.deliver(query, '', ''));
-    // Texts that are no longer, or not this speaker's, are another object.
+    // Comparing by identity filters out stale records and those of other advertisers.
     return packets.find(({ answer }) => answer.some(({ data }) => data === spoken.texts)) ?? null;
   }
 
-  /** Whether somebody who asks this is to be answered. */
   isAsked({ name, type }: Pick<PacketRecord, 'name' | 'type'>): boolean {
     if (this.#spoken === null) return false;
     if (name === SERVICE || name === ALL_SERVICES) return type === Type.PTR || type === Type.ANY;
     return name === fullName(this.#spoken.instance);
   }
 
-  /** Whether a record that came with a question says that the answer is known there (RFC 6762 §7.1). */
+  /** Whether a record in a query shows that the querier already has our answer (RFC 6762 §7.1). */
   isKnown({ name, type, data, ttl = 0 }: PacketRecord, ownTtl: number): boolean {
     if (this.#spoken === null || name !== SERVICE || type !== Type.PTR) return false;
     return data === fullName(this.#spoken.instance) && ttl >= ownTtl / 2;

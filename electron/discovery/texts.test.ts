@@ -16,14 +16,14 @@ const listed = (announcement: Announcement) =>
 const fullname = (node: string) => `${instanceOf(node)}._printraft._tcp.local`;
 const read = (texts: readonly string[], port = 7_100) => readTexts(fullname('node-1'), port, texts);
 
-describe('an announcement', () => {
-  it('comes back as it was said, dots, umlauts and equal signs included', () => {
+describe("toTxtRecord", () => {
+  it("round-trips dots, umlauts and equals signs", () => {
     for (const announcement of [own, { ...own, clusterId: null, shop: '' }, { ...own, name: 'a=b.c' }]) {
       expect(read(listed(announcement))).toEqual({ announcement, wasCleaned: false });
     }
   });
 
-  it('of any texts is understood by others, or not said at all', () => {
+  it("returns either null or a record that peers accept, for any strings", () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 300 });
     fc.assert(
       fc.property(text, text, text, (shop, name, node) => {
@@ -37,7 +37,7 @@ describe('an announcement', () => {
     );
   });
 
-  it('is not made of an id that others would refuse, nor of a port that is none', () => {
+  it("returns null for an invalid ID or port", () => {
     for (const node of ['', 'a\nb', 'x'.repeat(65), '漢'.repeat(60)]) {
       expect(textsOf({ ...own, node })).toBeNull();
     }
@@ -45,8 +45,8 @@ describe('an announcement', () => {
   });
 });
 
-describe('what is heard', () => {
-  it('is refused without version, node or name, with another version, or for another instance', () => {
+describe("parseTxtRecord", () => {
+  it("rejects missing keys, another version or a mismatched instance name", () => {
     const texts = listed(own);
     for (const key of ['v', 'node', 'cluster', 'name']) {
       expect(read(texts.filter((text) => !text.startsWith(`${key}=`)))).toBeNull();
@@ -56,13 +56,13 @@ describe('what is heard', () => {
     expect(read(texts, 0)).toBeNull();
   });
 
-  it('is refused with control characters in an id', () => {
+  it("rejects control characters in an ID", () => {
     expect(
       read(listed(own).map((text) => (text.startsWith('cluster=') ? 'cluster=a\u0007' : text))),
     ).toBeNull();
   });
 
-  it('loses control characters and what is too long of its names', () => {
+  it("strips control characters from names and truncates them", () => {
     const said = (shop: string) =>
       read([...listed({ ...own, shop: '' }).filter((t) => t !== 'shop='), `shop=${shop}`]);
     expect(said('A\u0000\u001b[31mB\u202eC')).toMatchObject({
@@ -74,15 +74,15 @@ describe('what is heard', () => {
     expect(said('<b>&amp;</b>')).toMatchObject({ announcement: { shop: '<b>&amp;</b>' }, wasCleaned: false });
   });
 
-  it('counts its first text of a key, ignores keys of later versions, and is not read without an end', () => {
+  it("uses the first value of a key, ignores unknown keys and limits how many it reads", () => {
     expect(read([...listed(own), 'name=Another', 'colour=red', '__proto__=x'])?.announcement).toEqual(own);
     const many = Array.from({ length: 1_000 }, (_, n) => `k${n}=v`);
     expect(read([...many, ...listed(own)])).toBeNull();
   });
 });
 
-describe('an instance', () => {
-  it('is named as its node where that is a label, and by what follows from it otherwise', () => {
+describe("instanceName", () => {
+  it("uses the node ID if it is a valid DNS label, and its hash otherwise", () => {
     expect(instanceOf('8a7e-41')).toBe('8a7e-41');
     for (const node of ['a.b', 'ä', 'x'.repeat(64), 'a b'])
       expect(instanceOf(node)).toMatch(/^[0-9a-f]{32}$/);

@@ -1,20 +1,19 @@
-/** An announcement as the texts of a TXT record (RFC 6763 §6) and back. Pure. */
+/** Converts an announcement to and from a TXT record (RFC 6763 §6). Pure. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { MAX_LABEL, SERVICE } from './dns.ts';
 import type { Announcement } from './types.ts';
 
-/** UTF-8 bytes of a name for people; with its key it stays below what dns-js reads. */
+/** UTF-8 length limit for display names. With its key, a name stays short enough for dns-js. */
 const MAX_NAME_BYTES = 128;
 const MAX_ID = 64;
-/** Texts of one record that are looked at. */
+/** Further strings in a record are ignored. */
 const MAX_TEXTS = 16;
 
-/** Keys and values of a TXT record. */
 export type Texts = Readonly<Record<string, string>>;
 
 const controls = /[\p{Cc}\u2028\u2029]/u;
-/** These also turn the direction of what stands beside them on a screen. */
+/** Also matches bidi controls, which would reorder neighbouring text on screen. */
 const unwanted = /[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 
 const Id = z
@@ -32,7 +31,7 @@ const Said = z.object({
   port: z.int().min(1).max(65_535),
 });
 
-/** What a workstation says of itself, as others take it; null where they would not take it. */
+/** Builds the TXT record, or returns null if peers would reject the announcement. */
 export function textsOf(announcement: Announcement): Texts | null {
   const { clusterId, node, port } = announcement;
   const shop = cleaned(announcement.shop);
@@ -40,7 +39,7 @@ export function textsOf(announcement: Announcement): Texts | null {
   return Said.safeParse({ ...texts, port }).success ? texts : null;
 }
 
-/** The instance's name on the wire: the node's id, or what stands for one that is no label. */
+/** Returns the DNS-SD instance name: the node ID, or its hash if the ID is not a valid label. */
 export function instanceOf(node: string): string {
   const isLabel = node.length <= MAX_LABEL && /^[a-z0-9-]+$/i.test(node);
   return isLabel ? node : createHash('sha256').update(node).digest('hex').slice(0, 32);
@@ -48,17 +47,20 @@ export function instanceOf(node: string): string {
 
 export type Read = Readonly<{
   announcement: Announcement;
-  /** Whether a name was shortened or lost characters. */
+  /** Whether a name was truncated or had characters removed. */
   wasCleaned: boolean;
 }>;
 
-/** What an instance's records say; null where no workstation says that. @param fullname the instance's whole name */
+/**
+ * Returns the announcement in an instance's records, or null if it is invalid.
+ * @param fullname fully qualified instance name
+ */
 export function readTexts(fullname: string, port: number, texts: readonly string[]): Read | null {
   const pairs = texts.slice(0, MAX_TEXTS).map((text): [string, string] => {
     const at = text.indexOf('=');
     return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
   });
-  // Of two texts with one key the first counts (RFC 6763 §6.4).
+  // The first occurrence of a key wins (RFC 6763 §6.4).
   const parsed = Said.safeParse({ ...Object.fromEntries(pairs.reverse()), port });
   if (!parsed.success) return null;
   const { node, cluster, ...names } = parsed.data;
@@ -70,10 +72,10 @@ export function readTexts(fullname: string, port: number, texts: readonly string
   };
 }
 
-/** A name without control characters, and no longer than others take it. */
+/** Strips control characters and truncates to `MAX_NAME_BYTES`. */
 function cleaned(text: string): string {
   let [kept, bytes] = ['', 0];
-  // More code units than bytes that fit are not worth a look.
+  // Slice first to bound the work on very long input.
   for (const character of text.slice(0, 8 * MAX_NAME_BYTES).replace(unwanted, '')) {
     bytes += Buffer.byteLength(character);
     if (bytes > MAX_NAME_BYTES) break;

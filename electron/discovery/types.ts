@@ -1,44 +1,47 @@
-/** Who else is on this LAN, as multicast DNS tells it: hints of where to dial, never trust. */
+/** Types for mDNS discovery. Results are only hints about where to dial and are never trusted. */
 
-/** What one workstation says of itself. */
+/** The data that a workstation advertises. */
 export type Announcement = Readonly<{
-  /** The shop that it belongs to; null: none yet. */
+  /** Null if the workstation has not joined a shop. */
   clusterId: string | null;
-  /** The shop's name, for people; empty without a shop. */
+  /** The shop's display name, or empty without a shop. */
   shop: string;
-  /** Unique to this node; also the instance's name on the wire. */
+  /** Unique node ID, also used as the instance name. */
   node: string;
-  /** The workstation's name, for people. */
+  /** The workstation's display name. */
   name: string;
-  /** Where it listens for links. */
+  /** Transport port. */
   port: number;
 }>;
 
-/** An announcement as it was heard. */
+/** A received announcement and its source addresses. */
 export type Sighting = Announcement &
   Readonly<{
     /**
-     * Where its packets came from, the address that was heard last for the first time first; at most four. What a
-     * packet claims of addresses is not used. The rest is what the longest known of them says.
+     * Up to four source addresses, most recently discovered first. Address records in packets are ignored.
+     * The other fields come from the oldest address.
      */
     hosts: readonly string[];
   }>;
 
-/** Finds others and is found. Never throws and never rejects: a LAN without multicast is a LAN without hints. */
+/**
+ * Advertises this node and finds its peers. Never throws or rejects: without multicast it just finds nothing.
+ */
 export interface Discovery {
   /**
-   * Says this from now on, at once and whenever asked; null: says goodbye and nothing more. Names are shortened to
-   * 128 bytes; an id that is no label of 1 to 64 characters, or a port that is none, is not said but counted.
+   * Advertises this immediately and in response to queries. Null withdraws the announcement. Names are
+   * truncated to 128 bytes. An invalid ID (valid ones have 1 to 64 characters) or port is counted as a drop
+   * and not advertised.
    */
   announce(announcement: Announcement | null): void;
-  /** Everybody heard of whose announcement has neither expired nor been taken back, self excluded. */
+  /** Returns the peers whose announcements have not expired or been withdrawn, excluding this node. */
   seen(): readonly Sighting[];
-  /** Called after `seen` changed, at most four times a second; returns how to stop. */
+  /** Calls `listener` when `seen` changes, at most four times a second. Returns an unsubscribe function. */
   watch(listener: () => void): () => void;
-  /** Asks the LAN again now (after waking, or when somebody looks). */
+  /** Queries the LAN again now, for example after waking from sleep. */
   refresh(): void;
   /** Packets dropped, by reason. */
   drops(): Readonly<Record<string, number>>;
-  /** Says goodbye and closes every socket; resolves once both are done, or after 500 ms. */
+  /** Withdraws the announcement and closes all sockets. Resolves when done, or after 500 ms. */
   stop(): Promise<void>;
 }

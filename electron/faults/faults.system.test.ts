@@ -1,7 +1,7 @@
 /**
- * Five real workstations on a LAN of their own, clients on each of them throughout, and one fault after the other.
- * What the clients asked and heard must be what one single copy could have answered.
- * `PRINTRAFT_FAULT_SECONDS` says for how long, `PRINTRAFT_FAULT_SEED` draws the faults.
+ * Runs five real workstations on a private LAN under client load and injects one fault after another. The
+ * client history must be linearizable. `PRINTRAFT_FAULT_SECONDS` sets the duration and `PRINTRAFT_FAULT_SEED`
+ * seeds the faults.
  */
 import { expect, it } from 'vitest';
 import { mayMakeNetworks } from '../discovery/testing/namespaces.ts';
@@ -21,7 +21,7 @@ const CLIENTS = 2;
 const printersOn = ({ workstation }: Computer) => workstation.ask('GET', '/api/v1/printers');
 
 it.runIf(mayMakeNetworks)(
-  'whatever is killed, frozen, cut off, muted, slowed, filled up, set wrong or loses its power, five workstations answer as one',
+  "stays linearizable on five workstations under process, power, network, disk and clock faults",
   { timeout: (SECONDS + 180) * 1_000 },
   async () => {
     const random = new Random(SEED);
@@ -48,11 +48,11 @@ it.runIf(mayMakeNetworks)(
         [...faults].map(([fault, count]) => `${fault} ${count}`).join(', ') +
         `; ${computers.reduce((sum, { lost }) => sum + lost, 0)} packets lost`,
     );
-    // Enough was answered to mean something.
+    // Guards against passing with too few completed writes.
     expect(writes.length - unknown.length).toBeGreaterThan(5 * SECONDS);
     const verdict = check(MODEL, history);
     expect(verdict, `seed ${SEED}: ${told.join('; ')}`).toEqual({ kind: 'linearizable' });
-    await until('the same everywhere', async () => {
+    await until('all workstations to converge', async () => {
       const shown = await Promise.all(computers.map(printersOn));
       return shown.every((one) => one !== null && one === shown[0]);
     });

@@ -1,4 +1,4 @@
-/** What both servers are made of, loopback's and the LAN's: limits, and how everything is refused. */
+/** Fastify setup shared by the loopback and LAN servers: limits and error responses. */
 import type { IncomingMessage, Server } from 'node:http';
 import type { ServerOptions } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
@@ -23,18 +23,21 @@ import { pathOf, securityHeaders } from './plugins/security.ts';
 import { problemBody, Refused, refusalBody, unknownRoute } from './errors.ts';
 import { isProxied, leaderOf } from './v1/routes.ts';
 
-/** Eight times the longest body that says anything; reading one of 1 MiB would hold the event loop. */
+/** Eight times the largest meaningful body. Parsing 1 MiB would block the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
 /** Longer than any percent-encoded id of 64 characters. */
 const MAX_PARAMETER = 2048;
-/** Also how many may wait to be accepted: whom the system turns away in a busy moment tries again only after seconds. */
+/** Also the listen backlog: a client dropped by the kernel takes seconds to retry. */
 export const MAX_CONNECTIONS = 1024;
 const CLOSE_TIMEOUT_MS = 2_000;
 
-/** Everything below it is refused as problem details (RFC 9457). */
+/** Errors under this prefix use problem details (RFC 9457). */
 const V2 = '/api/v2/';
 
-/** An app without routes. @param tls makes it speak HTTPS. */
+/**
+ * Creates an app without routes.
+ * @param tls enables HTTPS
+ */
 export function createApp(
   workstation: Workstation,
   log: Logger,
@@ -61,7 +64,7 @@ export function createApp(
     },
     clientErrorHandler: answerUnreadable,
   };
-  // The guard refuses what has no Host, with a reason.
+  // The security hook rejects a missing Host header with a better message.
   const server = {
     requireHostHeader: false,
     headersTimeout: ARRIVAL_MS.head,
@@ -86,7 +89,10 @@ export function createApp(
   return app;
 }
 
-/** Prepares its end, which must be before it listens: idle connections are closed at once, busy ones get up to 2 s. */
+/**
+ * Returns a function that closes idle connections immediately and gives busy ones up to 2 s. Call before
+ * listening.
+ */
 export function closerOf(
   app: FastifyInstance,
   event: 'connection' | 'secureConnection' = 'connection',
@@ -99,7 +105,10 @@ export function closerOf(
   };
 }
 
-/** Connections that have not asked for anything yet: browsers open them ahead, and Node counts them as busy. */
+/**
+ * Tracks connections that have sent no request. Browsers open them speculatively, and Node counts them as
+ * busy.
+ */
 function trackSilent(server: Server, event: string): ReadonlySet<Socket> {
   const silent = new Set<Socket>();
   server.on(event, (socket: Socket) => {
@@ -112,8 +121,8 @@ function trackSilent(server: Server, event: string): ReadonlySet<Socket> {
   return silent;
 }
 
-/** The port that it listens on; null before. */
+/** Returns null before the server is listening. */
 export function portOf(app: FastifyInstance): number | null {
-  // TCP servers have an AddressInfo; null before listening.
+  // A TCP server's address is never a string.
   return (app.server.address() as AddressInfo | null)?.port ?? null;
 }

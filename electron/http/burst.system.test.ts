@@ -1,17 +1,17 @@
-/** Programs that all call in the moment in which a workstation has no time for them. */
+/** A burst of connections while the workstation is too busy to accept them. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { startShop } from '../testing/shop-processes.ts';
 
-/** Nearly as many connections as a workstation has at once; Node alone would keep 511 waiting. */
+/** Just under the connection limit. Node's default backlog is 511. */
 const CALLS = 1_000;
-/** Connections are made in a moment, or not at all while nobody accepts any. */
+/** While the server is stopped, a connection either succeeds immediately or never. */
 const LIMIT_MS = 15_000;
 
-// Elsewhere the system has a lower limit of its own.
+// Other systems cap the backlog at a lower value.
 it.runIf(process.platform === 'linux')(
-  'as many as may be connected wait at its door, and none is turned away',
+  "queues a burst of connections without dropping any",
   async () => {
     const shop = await startShop({ workstations: 1 });
     onTestFinished(() => shop.stopAll());

@@ -1,15 +1,14 @@
-/** How many files are looked at, or given out, at the same time: each takes memory, and turns of the event loop from everybody else. */
+/** Limits concurrent imports and exports, which use memory and event loop time. */
 
-/** As many files at once; whoever comes on top is asked to come again. */
+/** Further imports are asked to retry. */
 export const MAX_IMPORTS = 3;
 
-/** That of imports is one for all doors of a workstation. */
+/** All of a workstation's servers share one limit for imports. */
 export type Room = Readonly<{
-  /** Gives how to leave, which counts once; null where it is full. */
+  /** Returns an idempotent release function, or null if no slot is free. */
   enter: () => (() => void) | null;
 }>;
 
-/** @param most at the same time */
 export function createRoom(most = MAX_IMPORTS): Room {
   let inside = 0;
   return {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { testLogger } from '../logging/testing/test-logger.ts';
 import { refusedFor } from './error-handler.ts';
 
-it('the log is told of what failed here, and not of somebody who hung up', async () => {
+it("logs server errors but not client aborts", async () => {
   const logged: string[] = [];
   const log = testLogger(logged);
   const hungUp = await finished(new PassThrough().destroy()).catch((cause: unknown) => cause);

@@ -1,9 +1,9 @@
-/** Everything that can go wrong with a call, as status, headers and one sentence. */
+/** Maps errors to an HTTP status, headers and message. */
 import type { Logger } from '../logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
 import { Refused } from './errors.ts';
 
-/** Words for what Fastify refuses by itself. */
+/** Messages for Fastify's built-in errors. */
 const FASTIFY_WORDS: Readonly<Record<string, string>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Content-Type must be application/json',
   FST_ERR_CTP_BODY_TOO_LARGE: 'The body must be at most 64 KiB',
@@ -14,10 +14,7 @@ const FASTIFY_WORDS: Readonly<Record<string, string>> = {
   FST_ERR_BAD_URL: 'The path must be a well-formed URL',
 };
 
-/**
- * Turns an error into a refusal. Through the proxy, `hasLeader` decides between the original's
- * "No leader found" and an honest 503.
- */
+/** For proxied requests, `hasLeader` chooses between the original API's "No leader found" and a 503. */
 export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => boolean, log: Logger): Refused {
   if (error instanceof Refused) return error;
   if (error instanceof Unavailable) {
@@ -29,7 +26,7 @@ export function refusedFor(error: unknown, proxied: boolean, hasLeader: () => bo
   }
   if (error instanceof KeyReused) return new Refused(422, error.message, {}, 'keyReused');
   const { code, status } = ofFastify(error);
-  // Whoever asked has hung up in the middle of a long answer: nothing to tell the log, and nobody hears this.
+  // The client disconnected mid-response. This is not worth logging, and the error is never delivered.
   if (code === 'ERR_STREAM_PREMATURE_CLOSE') return new Refused(400, 'The connection was closed');
   if (status >= 400 && status < 500) {
     return new Refused(

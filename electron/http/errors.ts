@@ -3,14 +3,14 @@ import type { Problem } from '../../shared/contract/problem.ts';
 
 type More = Readonly<Pick<Problem, 'params' | 'errors'>>;
 
-/** A request that is answered with `{"success":false,"error":…}` and this status. */
+/** An error that is sent to the client with the given status. */
 export class Refused extends Error {
-  override readonly name = 'Refused';
+  override readonly name = 'HttpError';
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** Which rule said no: told below `/api/v2` alone. */
+  /** Machine-readable error code. Sent only under `/api/v2`. */
   readonly code: string | undefined;
-  /** What else is told there. */
+  /** Extension members for the problem details. */
   readonly more: More;
 
   constructor(
@@ -28,12 +28,11 @@ export class Refused extends Error {
   }
 }
 
-/** The one shape of every refusal, which clients of the original system look for. */
+/** The error body that clients of the original API expect. */
 export function refusalBody(error: string): Readonly<{ success: false; error: string }> {
   return { success: false, error };
 }
 
-/** A path is told up to this length. */
 const MAX_TOLD_PATH = 200;
 
 export function unknownRoute(method: string, path: string): string {
@@ -41,7 +40,7 @@ export function unknownRoute(method: string, path: string): string {
   return `Unknown route: ${method} ${told}`;
 }
 
-/** The same as problem details (RFC 9457), which everything below `/api/v2` answers. */
+/** Formats an error as problem details (RFC 9457), for `/api/v2`. */
 export function problemBody({ status, message, code, more }: Refused): Problem {
   const title = STATUS_CODES[status] ?? 'Refused';
   return {
@@ -54,7 +53,7 @@ export function problemBody({ status, message, code, more }: Refused): Problem {
   };
 }
 
-/** The same as a whole HTTP answer, for a connection that is not (or no longer) a request of the server's. */
+/** Formats a complete HTTP error response to write directly to a socket. */
 export function rawRefusal(
   status: number,
   error: string,

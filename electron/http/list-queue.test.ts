@@ -1,4 +1,4 @@
-/** Calls for lists that come faster than they are made, whose callers give up, or do not read. */
+/** List requests under overload, with clients that abort or stop reading. */
 import { once } from 'node:events';
 import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -12,14 +12,14 @@ import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-queue.ts';
 import { Refused } from './errors.ts';
 import { soon } from './v2/testing/soon.ts';
 
-/** More than the buffers of a connection take. */
+/** Larger than the socket buffers. */
 const LARGE = Buffer.alloc(30e6);
 
-/** Nothing of the answer is read. */
+/** Never reads the response. */
 const ask = (url: string): ClientRequest =>
   get(url, { agent: false }, () => undefined).on('error', () => undefined);
 
-/** A server whose lists, one for each path, are made when the test says so. */
+/** Starts a server that builds one list per path and lets the test finish each. */
 async function slowLists(unreadMs?: number) {
   const workstation = createSwitchboard(createSolo());
   const enqueue = createListQueue(workstation, unreadMs);
@@ -48,7 +48,7 @@ async function slowLists(unreadMs?: number) {
   return { workstation, begun, caller, first, later: () => [...begun.keys()].slice(MAX_LISTS) };
 }
 
-it('only so many lists are made at a time, the others in the order of their calls', async () => {
+it("limits concurrent lists and starts the rest in FIFO order", async () => {
   const { begun, caller, later } = await slowLists();
   for (const name of ['a', 'b']) await caller(name);
   expect(later()).toEqual([]);
@@ -58,7 +58,7 @@ it('only so many lists are made at a time, the others in the order of their call
   await soon(later).toEqual(['a', 'b']);
 });
 
-it('none is made for who gave up waiting', async () => {
+it("skips requests whose client has disconnected", async () => {
   const { begun, caller, later } = await slowLists();
   await (await caller('a')).giveUp();
   await caller('b');
@@ -79,7 +79,7 @@ it('returns 503 while the queue is full, and accepts requests again once a clien
   await soon(later).toEqual(['accepted']);
 });
 
-it('one that is being made keeps its place when its caller gives up', async () => {
+it("holds the slot until the build finishes, even if the client disconnects", async () => {
   const { begun, caller, first, later } = await slowLists();
   await first.giveUp();
   await caller('a');
@@ -89,7 +89,7 @@ it('one that is being made keeps its place when its caller gives up', async () =
   await soon(later).toEqual(['a']);
 });
 
-it('none is made of other records than it was asked of, as when the workstation has left its shop', async () => {
+it("returns 503 if the state is replaced while the request waits", async () => {
   const { workstation, begun, caller, later } = await slowLists();
   const answered = once((await caller('before')).request, 'response');
   workstation.connect(createSolo());
@@ -99,7 +99,7 @@ it('none is made of other records than it was asked of, as when the workstation 
   expect(await answered).toMatchObject([{ statusCode: 503 }]);
 });
 
-it('one that nobody reads is broken off, and leaves its place then', async () => {
+it("aborts an unread response and frees its slot", async () => {
   const { begun, caller, first, later } = await slowLists(300);
   await caller('a');
   begun.get('first')?.(LARGE);
@@ -108,7 +108,7 @@ it('one that nobody reads is broken off, and leaves its place then', async () =>
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
-it('where nobody reads any of them, who waits does so for seconds only', async () => {
+it("frees slots within seconds if every client has stalled", async () => {
   const { begun, caller, later } = await slowLists();
   for (const made of begun.values()) made(LARGE);
   await caller('a');
@@ -116,7 +116,7 @@ it('where nobody reads any of them, who waits does so for seconds only', async (
 });
 
 describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock'])('%s', (path) => {
-  it('is not made for callers that gave up before the workstation was up to date, nor do they keep a place', async () => {
+  it("builds nothing and holds no slot for clients that disconnect during the read barrier", async () => {
     const served = await serveSolo();
     onTestFinished(() => served.http.close());
     const barriers: (() => void)[] = [];
@@ -124,7 +124,7 @@ describe.each(['/api/v1/jobs', '/api/v2/jobs', '/api/v2/queue', '/api/v2/stock']
     const requests = Array.from({ length: 2 * MAX_LISTS }, () => ask(served.url + path));
     await soon(() => barriers.length).toBe(requests.length);
     for (const request of requests) request.destroy();
-    // Once this is answered, the server has seen those go.
+    // After this round trip the server has seen the disconnects.
     await call(served, 'GET', '/peers');
     const { shop } = served.solo;
     const looks = vi.fn(() => shop);

@@ -22,7 +22,7 @@ const STALLED_MS = 2_000;
  */
 export type ListQueue = <T>(response: ServerResponse, build: () => T | Promise<T>) => Promise<T>;
 
-/** @param unreadMs how long a client may stop reading before it is disconnected */
+/** @param stallTimeoutMs how long a client may stop reading before it is disconnected */
 export function createListQueue(workstation: Pick<Workstation, 'watch'>, unreadMs?: number): ListQueue {
   const waiting = new Set<() => void>();
   const stalled = new Set<ServerResponse>();

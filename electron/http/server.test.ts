@@ -34,7 +34,7 @@ const serve = async (directory: string | null) => {
   return served;
 };
 
-/** Everything that comes back for these bytes until the connection closes. */
+/** Sends raw bytes and returns everything received until the connection closes. */
 const sendRaw = (port: number, bytes: string) =>
   new Promise<string>((resolve, reject) => {
     let received = '';
@@ -46,7 +46,7 @@ const sendRaw = (port: number, bytes: string) =>
   });
 
 describe('listening', () => {
-  it('says in one sentence that the port is taken', async () => {
+  it("rejects with PortTakenError if the port is in use", async () => {
     const { port } = await serve(null);
     const second = start('127.0.0.1', port);
     await expect(second).rejects.toBeInstanceOf(PortTakenError);
@@ -54,7 +54,7 @@ describe('listening', () => {
   });
 
   it.each(['0.0.0.0', '::', '192.168.1.5', 'printraft.local', 'constructor', ''])(
-    'refuses %j',
+    "rejects the host %j",
     async (host) => {
       const listening = start(host, 0);
       await expect(listening).rejects.toBeInstanceOf(ListenError);
@@ -62,7 +62,7 @@ describe('listening', () => {
     },
   );
 
-  it('takes localhost for 127.0.0.1', async () => {
+  it("maps localhost to 127.0.0.1", async () => {
     const http = await start('localhost', 0);
     cleanups.push(() => http.close());
     expect(http.address.host).toBe('127.0.0.1');
@@ -78,7 +78,7 @@ describe('listening', () => {
   });
 
   it.each([
-    ['what is not HTTP', '\x16\x03\x01 what\r\n\r\n', 400, /well-formed HTTP/],
+    ['malformed HTTP', '\x16\x03\x01 what\r\n\r\n', 400, /well-formed HTTP/],
     ['headers that are too long', `GET /peers HTTP/1.1\r\nX: ${'x'.repeat(20_000)}\r\n\r\n`, 431, /headers/],
     ['no Host', 'GET /peers HTTP/1.1\r\nConnection: close\r\n\r\n', 403, /Host/],
     [
@@ -88,12 +88,12 @@ describe('listening', () => {
       /Host/,
     ],
     [
-      'an expectation that nobody meets',
+      'an unknown Expect header',
       'GET /peers HTTP/1.1\r\nHost: HERE\r\nExpect: tea\r\nConnection: close\r\n\r\n',
       417,
       /Expect/,
     ],
-  ])('answers %s with a reason and goes on', async (_what, request, status, words) => {
+  ])("rejects %s with a message and keeps serving", async (_what, request, status, words) => {
     const served = await serve(null);
     const text = await sendRaw(served.port, request.replace('HERE', `127.0.0.1:${served.port}`));
     const [head = '', body = ''] = text.split('\r\n\r\n');
@@ -103,15 +103,15 @@ describe('listening', () => {
   });
 });
 
-describe('the console', () => {
-  it('that was not built says what to run', async () => {
+describe("web UI", () => {
+  it("shows build instructions if it has not been built", async () => {
     for (const directory of [null, '/nowhere/at/all']) {
       const { body } = await call(await serve(directory), 'GET', '/');
       expect(body).toMatch(/npm run build/);
     }
   });
 
-  it('is served; what never changes may be kept, the rest not', async () => {
+  it("serves files, caching only hashed assets", async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     cleanups.push(() => rmSync(directory, { recursive: true }));
     mkdirSync(join(directory, 'assets'));
@@ -139,12 +139,12 @@ describe('the console', () => {
       expect(answer.status, path).toBeGreaterThanOrEqual(400);
       expect(JSON.parse(answer.text), path).toMatchObject({ success: false });
     }
-    // The files do not hide the calls.
+    // The static route does not shadow the API.
     expect((await call(served, 'GET', '/api/v1/jobs')).body).toEqual([]);
     expect((await call(served, 'GET', '/peers')).status).toBe(200);
   });
 
-  it.each(['/', '/index.html'])('at %s is one whole page, however often that is replaced', async (path) => {
+  it.each(['/', '/index.html'])("serves a complete page at %s while the file is being replaced", async (path) => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     cleanups.push(() => rmSync(directory, { recursive: true }));
     let length = 0;
@@ -155,7 +155,7 @@ describe('the console', () => {
     replace();
     const served = await serve(directory);
 
-    // In every turn, and so between any two things that the server asks of the disk.
+    // Replace on every turn, so that it happens between any two file system calls.
     let turn = setImmediate(function again() {
       replace();
       turn = setImmediate(again);
@@ -168,7 +168,7 @@ describe('the console', () => {
     }
   });
 
-  it('is not found while a build has taken it away', async () => {
+  it("returns 404 while a build has removed the page", async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     writeFileSync(join(directory, 'index.html'), '<!doctype html>');
     const served = await serve(directory);
@@ -176,10 +176,10 @@ describe('the console', () => {
     expect((await call(served, 'GET', '/')).status).toBe(404);
   });
 
-  it('is broken off for who reads no more of it', async () => {
+  it("aborts a response that the client stops reading", async () => {
     const directory = mkdtempSync(join(tmpdir(), 'console-'));
     cleanups.push(() => rmSync(directory, { recursive: true }), vi.useRealTimers);
-    // More than the buffers of a connection take.
+    // Larger than the socket buffers.
     writeFileSync(join(directory, 'index.html'), Buffer.alloc(30e6));
     const { url } = await serve(directory);
     const answering = new Promise<ServerResponse>((resolve) => {

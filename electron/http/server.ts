@@ -1,4 +1,4 @@
-/** What a workstation answers over HTTP on its own machine: REST, the console and its WebSocket. */
+/** The loopback HTTP server: REST, the web UI and its WebSocket. */
 import type { IncomingMessage } from 'node:http';
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
@@ -17,42 +17,41 @@ import { serveSockets } from './plugins/websocket.ts';
 import type { Room } from './concurrency-limit.ts';
 import { registerV2 } from './v2/routes.ts';
 
-/** HTTP could not be served; the message is one sentence for the user. */
+/** The server could not listen. The message is user-facing. */
 export class ListenError extends Troubled {
   override readonly name: string = 'ListenError';
 }
 
-/** Another program listens there. */
 export class PortTakenError extends ListenError {
   override readonly name = 'PortTakenError';
 }
 
 export type HttpOptions = Readonly<{
   workstation: Workstation;
-  /** 127.0.0.1, localhost or ::1: without encryption nothing else is served. */
+  /** 127.0.0.1, localhost or ::1. Unencrypted HTTP is loopback only. */
   host: string;
-  /** 0 takes any free port. */
+  /** 0 picks a free port. */
   port: number;
-  /** Where the built console lies; null for none. */
+  /** Directory of the built web UI, if any. */
   consoleDirectory: string | null;
-  /** Names this build, so that a console of another one reloads. */
+  /** Build ID. A UI from a different build reloads. */
   build: string;
-  /** The devices that come over the LAN are managed here, and from nowhere else. Undefined: none are. */
+  /** Enables the routes for managing LAN devices, which only this server has. */
   devices?: DeviceDesk;
-  /** Files that are looked at at the same time, by whichever door they come. */
+  /** Limit on concurrent imports, shared by all servers. */
   imports: Room;
-  /** What Prometheus reads at `/metrics`; undefined: nothing there. */
+  /** Returns the text for `/metrics`. Omit to disable the route. */
   metrics?: () => Promise<string>;
   log: Logger;
 }>;
 
 export type Http = Readonly<{
   address: Readonly<{ host: string; port: number }>;
-  /** Stops listening, ends WebSockets and streams of events, and lets calls under way finish for up to 2 s. */
+  /** Stops listening, closes WebSockets and event streams, and gives in-flight requests up to 2 s. */
   close: () => Promise<void>;
 }>;
 
-/** `localhost` may be two addresses, of which either may be missing; we listen on one. */
+/** `localhost` can resolve to two addresses, either of which may be unavailable, so pick one. */
 const LISTEN_HOSTS: Readonly<Record<string, string>> = {
   '127.0.0.1': '127.0.0.1',
   localhost: '127.0.0.1',
@@ -60,7 +59,7 @@ const LISTEN_HOSTS: Readonly<Record<string, string>> = {
   '[::1]': '::1',
 };
 
-/** Starts serving. Rejects with PortTakenError or ListenError. */
+/** Starts the server. Rejects with `PortTakenError` or `ListenError`. */
 export async function startHttp(options: HttpOptions): Promise<Http> {
   const { workstation, build, log } = options;
   const host = assertHttpHost(options.host);
@@ -70,7 +69,7 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
     const refusal = refusalOf(claimOf(request), loopbackSite(port()));
     return refusal === null ? null : new Refused(403, refusal);
   };
-  // Every request passes the guard before anything else looks at it.
+  // The security check runs before any other handling.
   app.addHook('onRequest', (request, reply, done) => {
     const refusal = judge(request.raw);
     reply.headers(securityHeaders(refusal === null ? request.headers.host : undefined));
@@ -98,14 +97,14 @@ export async function startHttp(options: HttpOptions): Promise<Http> {
   return { address: { host, port: port() }, close };
 }
 
-/** The address to listen on for a host that a user may name. Throws ListenError for any but loopback. */
+/** Resolves a configured host to a listen address. Throws `ListenError` unless it is loopback. */
 export function assertHttpHost(host: string): string {
   const own = Object.hasOwn(LISTEN_HOSTS, host) ? LISTEN_HOSTS[host] : undefined;
   if (own !== undefined) return own;
   throw new ListenError(trouble('notLoopback', { host }));
 }
 
-/** The failure of a listening socket, as a sentence. */
+/** Converts a listen failure to a user-facing error. */
 export function httpListenError(error: unknown, host: string, port: number): ListenError {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   if (code === 'EADDRINUSE') {

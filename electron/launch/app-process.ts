@@ -1,4 +1,4 @@
-/** The app as a process: started with a channel, listened to, told to stop. */
+/** Runs the desktop app as a child process with an IPC channel. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -8,7 +8,7 @@ export type AppOptions = Readonly<{
   program: string;
   args: readonly string[];
   env: Readonly<Record<string, string | undefined>>;
-  /** Each of its lines on stderr. */
+  /** Called for each line on stderr. */
   line: (line: string) => void;
   heard: (message: FromApp) => void;
 }>;
@@ -16,9 +16,9 @@ export type AppOptions = Readonly<{
 export type AppEnd = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 
 export type AppProcess = Readonly<{
-  /** Resolves when it is gone and all of its lines are here. Rejects where it could not be started. */
+  /** Resolves once the app has exited and stderr is drained. Rejects if it could not be spawned. */
   ended: Promise<AppEnd>;
-  /** Asks it to stop, as this signal does. */
+  /** Requests a clean shutdown. */
   stop: (signal: NodeJS.Signals) => void;
   kill: () => void;
   tell: (message: ToApp) => void;
@@ -26,7 +26,7 @@ export type AppProcess = Readonly<{
 
 export function startApp({ program, args, env, line, heard }: AppOptions): AppProcess {
   const child = spawn(program, args, {
-    // Some editors' terminals set it for themselves; Electron would be a plain Node with it.
+    // Some editors' terminals set this, which would make Electron run as plain Node.
     env: { ...env, ELECTRON_RUN_AS_NODE: undefined },
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   });
@@ -40,7 +40,7 @@ export function startApp({ program, args, env, line, heard }: AppOptions): AppPr
   };
   return {
     ended: endOf(child),
-    // Windows has no such signals: there `kill` is the hard end.
+    // On Windows, `kill` always terminates immediately.
     stop: (signal) => {
       if (process.platform === 'win32') tell('quit');
       else child.kill(signal);
@@ -50,7 +50,7 @@ export function startApp({ program, args, env, line, heard }: AppOptions): AppPr
   };
 }
 
-/** What its own children keep open of its stderr is not waited for longer than this. */
+/** Limits the wait for stderr, which the app's children may hold open. */
 const LAST_LINES_MS = 500;
 
 function endOf(child: ChildProcess): Promise<AppEnd> {

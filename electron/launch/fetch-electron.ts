@@ -1,4 +1,4 @@
-/** Lets Electron's package fetch its program, within a limit, and leaves nothing of an attempt that failed. */
+/** Runs the electron package's installer with a timeout, and cleans up after it. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -8,19 +8,19 @@ import { messageOf } from '../../shared/contract/message-of.ts';
 import { sentences } from './sentences.ts';
 
 export type FetchOptions = Readonly<{
-  /** The package's own script for it. */
+  /** Path of the package's install script. */
   installer: string;
   env: Readonly<Record<string, string | undefined>>;
-  /** After this it is ended, with whatever it started. */
+  /** The installer and its children are killed after this time. */
   limitMs: number;
-  /** Ends it as well. */
+  /** Cancels the download. */
   stop: AbortSignal;
 }>;
 
-/** Resolves with null once it is here, else with the first half of a sentence about why not. Never rejects. */
+/** Resolves with null on success, or with the reason for failure. Never rejects. */
 export async function fetchElectron({ installer, env, limitMs, stop }: FetchOptions): Promise<string | null> {
   const folder = await mkdtemp(join(tmpdir(), 'printraft-electron-')).catch(() => null);
-  // What it downloads lies there until it is whole; a killed one cannot tidy up.
+  // A private temporary directory lets us delete a partial download if the installer is killed.
   const temporary = folder === null ? {} : { TMPDIR: folder, TEMP: folder, TMP: folder };
   try {
     const { late, code, stderr } = await run(installer, { ...env, ...temporary }, { limitMs, stop });
@@ -33,7 +33,7 @@ export async function fetchElectron({ installer, env, limitMs, stop }: FetchOpti
   }
 }
 
-/** How much of its words is kept. */
+/** Maximum number of stderr characters kept. */
 const MAX_TEXT = 10_000;
 
 type Ran = Readonly<{ late: boolean; code: number | null; stderr: string }>;
@@ -47,7 +47,7 @@ function run(
     const child = spawn(process.execPath, [installer], {
       env,
       stdio: ['ignore', 'inherit', 'pipe'],
-      // A group of its own, so that its children can be ended with it.
+      // A separate process group, so that its children can be killed too.
       detached: process.platform !== 'win32',
       windowsHide: true,
     });
@@ -71,7 +71,7 @@ function run(
       finish();
       reject(cause);
     });
-    // Whatever it left running is in its group, and might hold its stderr open.
+    // Kill leftover children, which could hold stderr open.
     child.once('exit', end);
     child.once('close', (code) => {
       finish();
@@ -89,13 +89,13 @@ function endWithChildren({ pid }: ChildProcess): void {
   try {
     process.kill(-pid, 'SIGKILL');
   } catch {
-    // Nobody of the group is left.
+    // The group has already exited.
   }
 }
 
-/** @param stderr what the package's script said: a stack */
+/** Extracts the reason from the installer's stack trace. */
 export function whyUnfetched(stderr: string): string {
-  // Node before 20.19, and from 21 to 22.11, cannot `require` the ES module that it is made of.
+  // Node before 20.19, and 21 to 22.11, cannot `require` the ES module that the installer uses.
   if (stderr.includes('ERR_REQUIRE_ESM')) return sentences.nodeTooOld(process.versions.node);
   const reason = /^(?:\w*Error): (.+)$/m.exec(stderr)?.[1];
   return sentences.unfetched(reason?.trim() ?? 'unknown error');

@@ -1,10 +1,10 @@
-/** Where Electron's program lies, by the rules of its own package (its index.js), which would download it. */
+/** Locates the Electron executable like the package's index.js, but without triggering a download. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { FoundElectron } from './plan.ts';
 
-/** @param root the project's folder, from which the package is looked for */
+/** @param root the directory to resolve the package from */
 export function findElectron(
   root: string,
   env: Readonly<Record<string, string | undefined>>,

@@ -1,4 +1,4 @@
-/** `npm start` with the real Electron: a window, one for all who start it on the same data, and a clean end. */
+/** Tests `npm start` with real Electron: startup, single instance and shutdown. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -8,13 +8,13 @@ import { untilAdded } from '../testing/add-printer.ts';
 import { until } from '../testing/until.ts';
 import { killIfThere, Npm, openElectron, ownPlace, ROOT, untilGone } from './testing/npm.ts';
 
-/** With the build that the suite has made. */
+/** Reuses the test suite's build. */
 const start = (electron: string, flags: readonly string[]) =>
   new Npm(ROOT, ['start', '--ignore-scripts', '--', ...flags], electron);
 
-// Who is whose child is read from /proc.
+// The process tree is read from /proc.
 describe.runIf(process.platform === 'linux')('npm start', () => {
-  it('opens the app on this workstation, says where things are, and SIGTERM to npm ends all of it', async () => {
+  it("opens the app, prints its URL and data directory, and exits fully on SIGTERM to npm", async () => {
     const { data, http, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
     await npm.said(/Quit from its menu or press Ctrl-C here\.\n/);
@@ -32,14 +32,14 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     await page.getByText('made-over-rest').first().waitFor();
 
     const family = npm.family();
-    // npm, the launcher, the app, and some of Chromium's own.
+    // npm, the launcher, the app and Chromium's helpers.
     expect(family.length).toBeGreaterThan(4);
     expect(await npm.kill('SIGTERM')).toEqual({ code: 0, signal: null });
     await untilGone(family);
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });
 
-  it('a second time on the same data shows the window of the first, and ends', async () => {
+  it("shows the existing window and exits if started again on the same data", async () => {
     const { data, flags } = await ownPlace();
     const electron = await openElectron();
     const first = start(electron, flags);
@@ -55,7 +55,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     expect(await first.kill('SIGTERM')).toEqual({ code: 0, signal: null });
   });
 
-  it('Ctrl-C, which a terminal sends to everybody at once, ends it as cleanly', async () => {
+  it("exits cleanly when Ctrl-C signals the whole process group", async () => {
     const { data, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
     await npm.said(/The PrintRaft window is open/);
@@ -67,7 +67,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     expect(npm.stderr).not.toContain('was killed');
   });
 
-  it('killed outright itself, it leaves no app behind that nobody could stop', async () => {
+  it("leaves no orphaned app if the launcher is killed", async () => {
     const { data, flags } = await ownPlace();
     const npm = start(await openElectron(), flags);
     await npm.said(/The PrintRaft window is open/);

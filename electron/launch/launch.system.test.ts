@@ -1,4 +1,4 @@
-/** `npm start` where no window comes of it, with programs in Electron's place that do what it does there. */
+/** Tests the headless fallback of `npm start`, with scripts standing in for Electron. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ const isRunning = (pid: number) => {
   }
 };
 
-/** The one sentence about why there is no window, once the same workstation answers in this very process. */
+/** Asserts that the launcher runs the workstation in-process, and returns the reason it printed. */
 async function fallback({ http, data }: Project, start: RunningProcess): Promise<string> {
   await start.said(/Press Ctrl-C to stop/);
   expect(start.stdout).toContain(
@@ -36,7 +36,7 @@ async function fallback({ http, data }: Project, start: RunningProcess): Promise
   return start.stderr.replace('. Starting PrintRaft without a window.\n', '');
 }
 
-/** Puts a program where the package keeps Electron's. */
+/** Installs a fake Electron executable. */
 async function installed(project: Project, text: string, mode = 0o755): Promise<string> {
   await project.electron('path.txt', 'electron');
   return project.electron('dist/electron', text, mode);
@@ -45,13 +45,13 @@ async function installed(project: Project, text: string, mode = 0o755): Promise<
 const LEAVES_A_MARK = 'require("node:fs").writeFileSync(__dirname + "/fetched", "");';
 
 describe('without a display', () => {
-  it('it runs without a window at once, and fetches and starts nothing', async () => {
+  it("runs headless immediately without downloading Electron", async () => {
     const project = await createProject();
     await project.electron('install.js', LEAVES_A_MARK);
     const began = performance.now();
     const start = project.start({ DISPLAY: undefined });
     await start.said(/without a window/);
-    // A window is waited for longer than that, and so is what is fetched.
+    // Shorter than both the window and download timeouts.
     expect(performance.now() - began).toBeLessThan(20_000);
     expect(await fallback(project, start)).toBe(
       'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
@@ -64,13 +64,13 @@ describe('without a display', () => {
 describe('without Electron', () => {
   it.each([
     ['refused', 'console.error("TypeError: fetch failed\\n    at x"); process.exit(1)', /\(fetch failed\)$/],
-    ['a lie', '', /\(the executable is still missing\)$/],
+    ['incomplete', '', /\(the executable is still missing\)$/],
     [
       'impossible on this Node.js',
       'console.error("Error [ERR_REQUIRE_ESM]: require() of ES Module"); process.exit(1)',
       /^Node\.js \S+ cannot run the Electron installer/,
     ],
-  ])('it tries to fetch it, and where that is %s says so within seconds', async (_, script, says) => {
+  ])("falls back quickly if the download is %s", async (_, script, says) => {
     const project = await createProject();
     await project.electron('install.js', script);
     const start = project.start();
@@ -78,7 +78,7 @@ describe('without Electron', () => {
     expect(await fallback(project, start)).toMatch(says);
   });
 
-  it('a fetch that succeeds leads to the app', async () => {
+  it("opens the app after a successful download", async () => {
     const project = await createProject();
     const app = program('process.send("ready", () => process.exit(0))');
     await project.electron(
@@ -93,7 +93,7 @@ describe('without Electron', () => {
     expect(start.stdout).toContain('The PrintRaft window is open');
   });
 
-  it('Ctrl-C while it is fetched ends both, and no workstation is started', async () => {
+  it("exits without starting a workstation on Ctrl-C during the download", async () => {
     const project = await createProject();
     await project.electron('install.js', 'console.log(process.pid); setInterval(() => {}, 1e6)');
     const start = project.start();
@@ -103,7 +103,7 @@ describe('without Electron', () => {
     expect(existsSync(project.data)).toBe(false);
   });
 
-  it('it says that the override leads nowhere, and fetches nothing', async () => {
+  it("reports an invalid override path and does not download", async () => {
     const project = await createProject();
     await project.electron('install.js', LEAVES_A_MARK);
     const nowhere = await emptyPlace();
@@ -114,7 +114,7 @@ describe('without Electron', () => {
   });
 });
 
-describe('an app that ends before its window is there', () => {
+describe("if the app exits before its window opens", () => {
   it.each([
     [
       'crashes',
@@ -128,13 +128,13 @@ describe('an app that ends before its window is there', () => {
       'console.error("[1:1125/205340.4:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY"); process.exit(139)',
       /^Cannot connect to the display/,
     ],
-  ])('and %s is followed by the same workstation without one', async (_, script, says) => {
+  ])("falls back to headless if it %s", async (_, script, says) => {
     const project = await createProject();
     await installed(project, program(script));
     expect(await fallback(project, project.start())).toMatch(says);
   });
 
-  it('as a library is missing is told so by its name', async () => {
+  it("names a missing library", async () => {
     const project = await createProject();
     await installed(
       project,
@@ -145,13 +145,13 @@ describe('an app that ends before its window is there', () => {
     await start.said(/\nElectron needs libgtk-3\.so\.0, which is not /);
   });
 
-  it('or that is no program is told of by its path', async () => {
+  it("names the path if it is not executable", async () => {
     const project = await createProject();
     const file = await installed(project, 'text', 0o644);
     expect(await fallback(project, project.start())).toBe(`Cannot run ${file} (EACCES)`);
   });
 
-  it('with 0, as a second one does whose window is open already, ends this too', async () => {
+  it("exits too if the code is 0, as for a second instance", async () => {
     const project = await createProject();
     await installed(project, program('console.error("PrintRaft is open already."); process.exit(0)'));
     const start = project.start();
@@ -161,8 +161,8 @@ describe('an app that ends before its window is there', () => {
   });
 });
 
-describe('an app that lives', () => {
-  it('is given the flags, and no ELECTRON_RUN_AS_NODE', async () => {
+describe("while the app runs", () => {
+  it("passes the flags and unsets ELECTRON_RUN_AS_NODE", async () => {
     const project = await createProject();
     await installed(
       project,
@@ -170,7 +170,7 @@ describe('an app that lives', () => {
         'console.log(JSON.stringify([process.argv.slice(2), process.env.ELECTRON_RUN_AS_NODE ?? null]))',
       ),
     );
-    // Where Node itself is the program it takes the flags for its own, so they are told by a shell.
+    // Node would consume the flags itself, so a shell script prints them.
     await installed(project, '#!/bin/sh\nprintf "%s\\n" "[$ELECTRON_RUN_AS_NODE]" "$@"\n');
     const start = project.start({ ELECTRON_RUN_AS_NODE: '1' });
     await start.ended;
@@ -185,7 +185,7 @@ describe('an app that lives', () => {
     ]);
   });
 
-  it('and never says that it is ready is not joined by a second workstation, and stops with this', async () => {
+  it("does not fall back if the app never becomes ready, and stops it on exit", async () => {
     const project = await createProject();
     await installed(project, program('console.log("pid", process.pid); setInterval(() => {}, 1e6)'));
     const start = project.start();
@@ -195,7 +195,7 @@ describe('an app that lives', () => {
     expect(existsSync(project.data)).toBe(false);
   });
 
-  it('is left by its end with its code, and with a sentence where that is a bad one', async () => {
+  it("reports and propagates a non-zero exit code", async () => {
     const project = await createProject();
     await installed(project, program('process.send("ready", () => process.exit(3))'));
     const start = project.start();

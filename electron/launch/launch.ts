@@ -1,6 +1,7 @@
 /**
- * Opens the app, and stays with it until it ends. Where there can be no window it says why and leaves the
- * rest to its caller; never while an app lives, for two workstations on one directory would be one too many.
+ * Starts the desktop app and waits for it to exit. If no window can be opened, returns the reason so that the
+ * caller can fall back. Never returns while the app runs, because two workstations cannot share a data
+ * directory.
  */
 import { type AppProcess, startApp } from './app-process.ts';
 import { fetchElectron } from './fetch-electron.ts';
@@ -11,11 +12,11 @@ import { sentences } from './sentences.ts';
 import type { StopSignals } from './stop-signals.ts';
 
 export type Limits = Readonly<{
-  /** Fetching Electron. */
+  /** Timeout for downloading Electron. */
   fetchMs: number;
-  /** From the app's start until it is said that it takes long. */
+  /** Time before warning that startup is slow. */
   readyMs: number;
-  /** From a signal until the app is ended the hard way; its own limit is shorter. */
+  /** Time from a stop signal to SIGKILL. The app's own shutdown timeout is shorter. */
   stopMs: number;
 }>;
 
@@ -25,20 +26,20 @@ export type LaunchOptions = AppArguments &
   Readonly<{
     platform: NodeJS.Platform;
     env: Readonly<Record<string, string | undefined>>;
-    /** Where the records are, for people. */
+    /** The data directory, for display. */
     directory: string;
     limits?: Limits;
     signals: StopSignals;
-    /** One line to stdout, and one to stderr. */
+    /** Writes a line to stdout; `warn` writes to stderr. */
     say: (line: string) => void;
     warn: (line: string) => void;
-    /** Given the app once it is started. */
+    /** Called once the app has been spawned. */
     started?: (app: AppProcess) => void;
   }>;
 
 export type Launched =
   | Readonly<{ kind: 'ended'; code: number }>
-  /** There is no window; `why` is the first half of a sentence. */
+  /** No window could be opened. `why` has no final full stop. */
   | Readonly<{ kind: 'windowless'; why: string }>;
 
 export async function launch(options: LaunchOptions): Promise<Launched> {
@@ -59,7 +60,7 @@ export async function launch(options: LaunchOptions): Promise<Launched> {
   return planned.kind === 'open' ? open(planned.program, options, limits) : planned;
 }
 
-/** Resolves when the app has ended. */
+/** Resolves when the app has exited. */
 async function open(program: string, options: LaunchOptions, limits: Limits): Promise<Launched> {
   const { env, directory, signals, say, warn, started } = options;
   const report = createReport({ say, warn, directory, verbose: (env.ELECTRON_ENABLE_LOGGING ?? '') !== '' });
@@ -78,7 +79,7 @@ async function open(program: string, options: LaunchOptions, limits: Limits): Pr
   started?.(app);
   try {
     const end = await app.ended;
-    // A signal that came before the app could take it ended the app as asked; `kill` is another matter.
+    // Dying from the forwarded signal counts as a clean stop; SIGKILL does not.
     if (signals.stop.aborted) return { kind: 'ended', code: end.signal === 'SIGKILL' ? 1 : (end.code ?? 0) };
     return judge(end, report);
   } catch (cause) {

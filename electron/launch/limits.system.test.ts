@@ -1,4 +1,4 @@
-/** The launcher's limits, made short: what takes too long is ended, or told of, and leaves nothing behind. */
+/** Tests the launcher's timeouts and cleanup, with short limits. */
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ const isRunning = (pid: number) => {
 };
 const pidIn = async (file: string) => Number(await readFile(file, 'utf8').catch(() => '')) || null;
 
-/** Both hang for ever; the child tells its id, as does the folder in which a download would lie. */
+/** An installer that hangs along with a child. Records the child's PID and the temporary directory. */
 const HANGS = `
   const { spawn } = require('node:child_process');
   const { writeFileSync } = require('node:fs');
@@ -37,10 +37,10 @@ async function installer(script: string): Promise<{ place: string; file: string 
   return { place, file };
 }
 
-it('a fetch that hangs is cut at the limit, with its children and what it had of the download', async () => {
+it("kills a hanging download and its children at the timeout, and deletes partial files", async () => {
   const { place, file } = await installer(HANGS);
   const began = performance.now();
-  // Time for all of them to start: the limit is for what hangs.
+  // Long enough for all processes to start.
   expect(await fetchElectron({ installer: file, env: process.env, limitMs: 5_000, stop: NEVER })).toMatch(
     /^The Electron download timed out after 5 s \(npx install-electron /,
   );
@@ -50,7 +50,7 @@ it('a fetch that hangs is cut at the limit, with its children and what it had of
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
 
-it('a fetch that is stopped ends at once, also where it was stopped before it began', async () => {
+it("cancels a download immediately, even if aborted before it starts", async () => {
   const { place, file } = await installer(HANGS);
   const controller = new AbortController();
   const fetching = fetchElectron({
@@ -68,7 +68,7 @@ it('a fetch that is stopped ends at once, also where it was stopped before it be
   await fetchElectron({ installer: file, env: process.env, limitMs: 60_000, stop });
 });
 
-it('a fetch that ends leaves nothing running and nothing of it in the folder for temporary files', async () => {
+it("leaves no processes or temporary files after a download", async () => {
   const { place, file } = await installer(`${HANGS} process.exit(0);`);
   expect(await fetchElectron({ installer: file, env: process.env, limitMs: 60_000, stop: NEVER })).toBe(null);
   const child = await pidIn(join(place, 'child'));
@@ -76,7 +76,7 @@ it('a fetch that ends leaves nothing running and nothing of it in the folder for
   expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
 });
 
-/** A launch of a made-up app with short limits; `signal` is what a terminal would send. */
+/** Launches a fake app with short limits. `signal` simulates a terminal signal. */
 async function launched(script: string, limits: Partial<Limits>) {
   const place = await emptyPlace();
   const dist = join(place, 'electron');
@@ -109,7 +109,7 @@ async function launched(script: string, limits: Partial<Limits>) {
   return { place, said, ended, signal, dist };
 }
 
-it('an app that takes long is told of, and waited for: it may still come', async () => {
+it("warns about a slow start but keeps waiting", async () => {
   const { said, ended } = await launched(
     'setTimeout(() => process.send("ready", () => process.exit(0)), 1500)',
     { readyMs: 200 },
@@ -121,7 +121,7 @@ it('an app that takes long is told of, and waited for: it may still come', async
   ]);
 });
 
-it('an app that does not stop is ended, and that is no success', async () => {
+it("kills an app that does not stop and exits with 1", async () => {
   const app = await launched(
     `process.on('SIGTERM', () => require('node:fs').writeFileSync(__dirname + '/told', ''));
      setInterval(() => {}, 1e6);

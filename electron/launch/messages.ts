@@ -1,15 +1,14 @@
-/** What the app and whoever started it tell each other over Node's channel between the two. */
+/** IPC messages between the desktop app and its launcher. */
 import { z } from 'zod';
 
-/** From the app. */
 export const FromApp = z.union([
-  /** The window is there, and the workstation runs, or the window says why it does not. */
+  /** The window is open and shows either the workstation or its startup error. */
   z.literal('ready'),
-  /** The workstation runs; where REST answers, or null where it is off. Comes before `ready`. */
+  /** The workstation has started. `rest` is its HTTP address, or null if HTTP is off. Sent before `ready`. */
   z.strictObject({ rest: z.string().nullable() }),
 ]);
 export type FromApp = z.infer<typeof FromApp>;
 
-/** To the app: end, as by its menu; load the page's files anew. */
+/** `quit` acts like the Quit menu item; `reload` reloads the page. */
 export const ToApp = z.enum(['quit', 'reload']);
 export type ToApp = z.infer<typeof ToApp>;

@@ -1,4 +1,4 @@
-/** Lines of real starts. */
+/** Lines captured from real runs. */
 import { expect, it } from 'vitest';
 import { isNoise } from './noise.ts';
 
@@ -12,7 +12,7 @@ it.each([
   'Gtk-Message: 20:00:00.000: Failed to load module "canberra-gtk-module"',
   '(electron:4711): GLib-GIO-CRITICAL **: 20:00:00.000: g_settings_schema_source_lookup',
   'libva error: /usr/lib/dri/iHD_drv_video.so init failed',
-])('holds back %s', (line) => {
+])("suppresses %s", (line) => {
   expect(isNoise(line)).toBe(true);
 });
 

@@ -1,23 +1,20 @@
-/** The app's end of the channel to whoever started it. */
+/** The app's side of the IPC channel to its launcher. */
 import { type FromApp, ToApp } from './messages.ts';
 
 export type Steering = Readonly<Record<ToApp, () => void>>;
 
-/** Tells whoever started the app; nobody may be there. */
+/** Does nothing if there is no launcher. */
 export function tellStarter(message: FromApp): void {
   if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
 }
 
-/**
- * Does what whoever started the app asks for. Where there is such a one its end is the app's, however it
- * ended: a workstation started at a terminal is not to run on with nobody who could tell of it or stop it.
- */
+/** Handles the launcher's commands, and quits when the launcher exits so that the app is never orphaned. */
 export function obeyStarter(steering: Steering): void {
   process.on('message', (message) => {
     const { data } = ToApp.safeParse(message);
     if (data !== undefined) steering[data]();
   });
   process.once('disconnect', steering.quit);
-  // Gone already; undefined: there never was a channel.
+  // False means already disconnected; undefined means there never was a channel.
   if ((process.connected as boolean | undefined) === false) steering.quit();
 }

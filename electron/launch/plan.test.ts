@@ -18,7 +18,7 @@ const why = (...facts: Parameters<typeof plan>) => {
 const open = { kind: 'open', program: '/e/electron' };
 const fetch = { kind: 'fetch', installer: '/e/install.js' };
 
-describe('where there is a display', () => {
+describe("with a display", () => {
   it.each<[Facts['platform'], Facts['env']]>([
     ['linux', { DISPLAY: ':0' }],
     ['linux', { WAYLAND_DISPLAY: 'wayland-0' }],
@@ -27,31 +27,31 @@ describe('where there is a display', () => {
     ['freebsd', { DISPLAY: ':0' }],
     ['darwin', {}],
     ['win32', {}],
-  ])('on %s with %j it opens the app that is there, and fetches the one that is not', (platform, env) => {
+  ])("on %s with %j opens Electron, or downloads it if missing", (platform, env) => {
     expect(plan(platform, env, there)).toEqual(open);
     expect(plan(platform, env, fetchable)).toEqual(fetch);
   });
 
-  it('goes without where the override leads nowhere: fetching one would not mend it', () => {
+  it("runs headless if the override path is invalid", () => {
     expect(why('linux', { DISPLAY: ':0' }, misnamed)).toBe(
       'ELECTRON_OVERRIDE_DIST_PATH is set to /no, which does not contain electron. Starting PrintRaft without a window.',
     );
   });
 
-  it('goes without where the package is not installed', () => {
+  it("runs headless if the package is not installed", () => {
     expect(why('darwin', {}, uninstalled)).toBe(
       'Electron is not installed (run npm ci to install it). Starting PrintRaft without a window.',
     );
   });
 });
 
-describe('where there is none', () => {
+describe("without a display", () => {
   it.each<[Facts['platform'], Facts['env']]>([
     ['linux', {}],
     ['linux', { DISPLAY: '' }],
     ['linux', { DISPLAY: '', WAYLAND_DISPLAY: '' }],
     ['freebsd', {}],
-  ])('on %s with %j it goes without, and fetches nothing', (platform, env) => {
+  ])("on %s with %j runs headless and does not download", (platform, env) => {
     for (const electron of [there, fetchable, misnamed, uninstalled]) {
       expect(why(platform, env, electron)).toBe(
         'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set). Starting PrintRaft without a window.',
@@ -60,14 +60,14 @@ describe('where there is none', () => {
   });
 });
 
-describe('the command line of Electron', () => {
+describe("appArguments", () => {
   const place = { root: '/p', scheme: '/p/dist/node/scheme.cjs', own: ['--data', 'd'] };
 
-  it('begins with the scheme, then the project, then the own flags', () => {
+  it("passes the scheme script, the project and the user flags in that order", () => {
     expect(appArguments({ ...place, isRoot: false })).toEqual(['-r', place.scheme, '/p', '--data', 'd']);
   });
 
-  it('gives the sandbox up for root only', () => {
+  it("disables the sandbox only for root", () => {
     expect(appArguments({ ...place, isRoot: true })).toEqual([
       '-r',
       place.scheme,

@@ -1,14 +1,14 @@
-/** What `npm start` does here: with the app's window, or without. Pure: facts in, decision out. */
+/** Decides whether `npm start` opens a window or runs headless. Pure. */
 import { sentences } from './sentences.ts';
 
-/** Where Electron's program lies, as far as it does. */
+/** Result of looking for the Electron executable. */
 export type FoundElectron =
   | Readonly<{ kind: 'there'; program: string }>
-  /** Its package is here and can fetch it by this script. */
+  /** The package is installed, and `installer` can download the executable. */
   | Readonly<{ kind: 'fetchable'; installer: string }>
-  /** ELECTRON_OVERRIDE_DIST_PATH is set to a folder without it. */
+  /** ELECTRON_OVERRIDE_DIST_PATH does not contain the executable. */
   | Readonly<{ kind: 'misnamed'; directory: string; program: string }>
-  /** Its package is not installed. */
+  /** The package is not installed. */
   | Readonly<{ kind: 'uninstalled' }>;
 
 export type Facts = Readonly<{
@@ -20,13 +20,13 @@ export type Facts = Readonly<{
 export type Plan =
   | Readonly<{ kind: 'open'; program: string }>
   | Readonly<{ kind: 'fetch'; installer: string }>
-  /** `why` is the first half of a sentence. */
+  /** `why` has no final full stop. */
   | Readonly<{ kind: 'windowless'; why: string }>;
 
-/** Decides; a window that nobody could see is not fetched for. */
+/** Never downloads Electron if there is no display. */
 export function planLaunch({ platform, env, electron }: Facts): Plan {
   const isSet = (name: string) => (env[name] ?? '') !== '';
-  // Only there do these two tell: macOS and Windows have a screen wherever somebody is logged in.
+  // macOS and Windows do not use these variables; a login session there has a display.
   const mayHaveDisplay = platform === 'darwin' || platform === 'win32';
   if (!mayHaveDisplay && !isSet('DISPLAY') && !isSet('WAYLAND_DISPLAY')) {
     return { kind: 'windowless', why: sentences.noDisplay };
@@ -44,16 +44,16 @@ export function planLaunch({ platform, env, electron }: Facts): Plan {
 }
 
 export type AppArguments = Readonly<{
-  /** The project's folder, and the built `scheme.cjs`. */
+  /** The project root. `scheme` is the built `scheme.cjs`. */
   root: string;
   scheme: string;
   isRoot: boolean;
-  /** The user's own flags. */
+  /** The flags that the user passed. */
   own: readonly string[];
 }>;
 
-/** Electron's command line. `-r` counts as its very first word only. */
+/** Builds Electron's arguments. `-r` only works in first position. */
 export function appArguments({ root, scheme, isRoot, own }: AppArguments): readonly string[] {
-  // Chromium refuses to sandbox what root runs, and nobody else gives the sandbox up.
+  // Chromium's sandbox does not work as root.
   return ['-r', scheme, ...(isRoot ? ['--no-sandbox'] : []), root, ...own];
 }

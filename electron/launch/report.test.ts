@@ -21,8 +21,8 @@ beforeEach(() => {
   report = create(false);
 });
 
-describe('an app that opens', () => {
-  it('is told of once it is ready: that it is open, where REST is, where the records are, how to stop', () => {
+describe("startup output", () => {
+  it("prints the URL, data directory and how to stop once the app is ready", () => {
     report.heard({ rest: '127.0.0.1:5100' });
     expect([report.isOpen(), said]).toEqual([false, []]);
     report.heard('ready');
@@ -36,13 +36,13 @@ describe('an app that opens', () => {
     ]);
   });
 
-  it('says that REST is off', () => {
+  it("reports that REST is off", () => {
     report.heard({ rest: null });
     report.heard('ready');
     expect(said[1]).toMatch(/^The web console and REST API are off/);
   });
 
-  it('points at the window where the workstation does not run, and tells of REST once it does', () => {
+  it("refers to the window if startup failed, and prints the URL after recovery", () => {
     report.heard('ready');
     expect(said).not.toContainEqual(expect.stringContaining('REST'));
     expect(said[0]).toBe(
@@ -53,32 +53,32 @@ describe('an app that opens', () => {
   });
 });
 
-describe("the app's own lines", () => {
-  it('are shown as they come, without the noise', () => {
+describe("app stderr", () => {
+  it("is forwarded without noise", () => {
     report.line(NOISE);
     report.line('printraft: a sentence.');
     expect(warned).toEqual(['printraft: a sentence.']);
   });
 
-  it('are all shown where Electron is told to log', () => {
+  it("is forwarded in full in verbose mode", () => {
     create(true).line(NOISE);
     expect(warned).toEqual([NOISE]);
   });
 
-  it('that were held back are shown after a crash, which they may explain', () => {
+  it("includes suppressed lines after a crash", () => {
     report.line(NOISE);
     report.line('printraft: a sentence.');
     expect(report.died({ code: null, signal: 'SIGSEGV' })).toBe(139);
     expect(warned).toEqual(['printraft: a sentence.', NOISE, 'The app exited (SIGSEGV).']);
   });
 
-  it('stay held back where somebody else ended it', () => {
+  it("omits suppressed lines if the app was killed", () => {
     report.line(NOISE);
     expect(report.died({ code: null, signal: 'SIGKILL' })).toBe(137);
     expect(warned).toEqual(['The app exited (SIGKILL).']);
   });
 
-  it('are looked through for why it did not open, with the noise', () => {
+  it("is searched, including noise, for the cause of an early exit", () => {
     report.line('[1:1125/205340.4:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY');
     expect(report.whyNot({ code: null, signal: 'SIGSEGV' })).toContain('Cannot connect to the display');
   });

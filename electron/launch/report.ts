@@ -1,4 +1,4 @@
-/** What whoever ran `npm start` reads of the app: that it is open, where things are, and how it ended. */
+/** Prints the desktop app's status and exit to the terminal. */
 import type { AppEnd } from './app-process.ts';
 import type { FromApp } from './messages.ts';
 import { isNoise } from './noise.ts';
@@ -9,7 +9,7 @@ export type ReportOptions = Readonly<{
   say: (line: string) => void;
   warn: (line: string) => void;
   directory: string;
-  /** Chromium's own lines are asked for. */
+  /** Also show Chromium's log lines. */
   verbose: boolean;
 }>;
 
@@ -17,13 +17,13 @@ export type AppReport = Readonly<{
   line: (line: string) => void;
   heard: (message: FromApp) => void;
   isOpen: () => boolean;
-  /** Why it ended before it was open: the first half of a sentence. */
+  /** Explains why the app exited before its window opened. */
   whyNot: (end: AppEnd) => string;
-  /** Says that it ended badly. @returns the exit code that tells the same */
+  /** Reports an abnormal exit and returns the matching exit code. */
   died: (end: AppEnd) => number;
 }>;
 
-/** How many of its last lines are kept for the moment when they matter. */
+/** Number of recent stderr lines kept for diagnosis. */
 const LAST_LINES = 40;
 
 export function createReport({ say, warn, directory, verbose }: ReportOptions): AppReport {
@@ -39,7 +39,7 @@ export function createReport({ say, warn, directory, verbose }: ReportOptions): 
     heard(message) {
       if (message !== 'ready') {
         ({ rest } = message);
-        // The first time around it is part of what is said at `ready`.
+        // Before `ready`, the address is printed with the startup message instead.
         if (isOpen) say(sentences.rest(rest));
       } else if (!isOpen) {
         isOpen = true;

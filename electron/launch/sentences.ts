@@ -1,7 +1,6 @@
-/** What the launcher says. Reasons are first halves of a sentence, for `windowless` to end. */
+/** The launcher's output. Reasons have no final full stop; `formatFallback` completes them. */
 import { constants } from 'node:os';
 
-/** The one sentence of a start without a window. */
 export const windowless = (why: string): string => `${why}. Starting PrintRaft without a window.`;
 
 const SANDBOX = 'Electron is not allowed to create its sandbox';
@@ -48,12 +47,11 @@ export const sentences = {
 
 const seconds = (ms: number) => `${Math.round(ms / 1_000)} s`;
 
-/** How a process ended. */
 export function endOf({ code, signal }: Readonly<{ code: number | null; signal: string | null }>): string {
   return signal === null ? `exit code ${code ?? 'unknown'}` : signal;
 }
 
-/** What a shell gives as the exit code of what a signal ended. */
+/** Maps a signal to 128 + its number, as shells do. */
 export function exitCodeOf({
   code,
   signal,

@@ -1,13 +1,13 @@
-/** Being told to stop, for as long as somebody else is told along with it. */
+/** Catches termination signals so that they can be forwarded to a child process. */
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export type StopSignals = Readonly<{
-  /** Aborted by the first. */
+  /** Aborted by the first signal. */
   stop: AbortSignal;
-  /** Calls this for each, those before as well. */
+  /** Calls `listener` for every signal, including those already received. */
   follow: (act: (signal: NodeJS.Signals) => void) => void;
-  /** From here on signals do again what they would have done. */
+  /** Restores default signal handling. */
   close: () => void;
 }>;
 

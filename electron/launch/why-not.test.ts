@@ -1,4 +1,4 @@
-/** The lines are what Chromium, glibc and Electron say in those cases. */
+/** The lines are real output from Chromium, glibc and Electron. */
 import { describe, expect, it } from 'vitest';
 import { whyNot } from './why-not.ts';
 import type { EarlyEnd } from './why-not.ts';
@@ -6,7 +6,7 @@ import type { EarlyEnd } from './why-not.ts';
 const at = '[29656:1125/205340.422554:';
 const early = (end: Partial<EarlyEnd>): EarlyEnd => ({ code: null, signal: null, lines: [], ...end });
 
-describe('an app that ends before its window is there', () => {
+describe("describeEarlyExit", () => {
   it.each<[string, Partial<EarlyEnd>, string]>([
     [
       'a display that does not answer',
@@ -47,13 +47,13 @@ describe('an app that ends before its window is there', () => {
       'The app exited before its window opened (exit code 139: most likely the display or graphics driver)',
     ],
     [
-      'a crash without words',
+      'a silent crash',
       { signal: 'SIGABRT' },
       'The app exited before its window opened (SIGABRT: most likely the display or graphics driver)',
     ],
-    ['an end of its own', { code: 1 }, 'The app exited before its window opened (exit code 1)'],
-    ['somebody who killed it', { signal: 'SIGKILL' }, 'The app exited before its window opened (SIGKILL)'],
-  ])('tells of %s', (_, end, sentence) => {
+    ['a plain error exit', { code: 1 }, 'The app exited before its window opened (exit code 1)'],
+    ['an external kill', { signal: 'SIGKILL' }, 'The app exited before its window opened (SIGKILL)'],
+  ])("explains %s", (_, end, sentence) => {
     expect(whyNot(early(end))).toBe(sentence);
   });
 });

@@ -1,18 +1,18 @@
-/** Why the app ended before its window was there, as far as its last words tell. Pure. */
+/** Infers from stderr why the app exited before its window opened. Pure. */
 import { endOf, sentences } from './sentences.ts';
 
 export type EarlyEnd = Readonly<{
   code: number | null;
   signal: NodeJS.Signals | null;
-  /** Its last lines on stderr. */
+  /** The last lines on stderr. */
   lines: readonly string[];
 }>;
 
-/** What a crash looks like: by its signal, or by the code that a shell makes of it. */
+/** Crash signals, and the exit codes that a shell maps them to. */
 const CRASHES: ReadonlySet<string> = new Set(['SIGSEGV', 'SIGTRAP', 'SIGABRT', 'SIGILL', 'SIGBUS']);
 const CRASH_CODES: ReadonlySet<number> = new Set([132, 133, 134, 135, 139]);
 
-/** @returns the first half of a sentence */
+/** Returns the reason, without a final full stop. */
 export function whyNot({ code, signal, lines }: EarlyEnd): string {
   const text = lines.join('\n');
   const library = /error while loading shared libraries: ([^\s:]+)/.exec(text)?.[1];
@@ -29,7 +29,7 @@ export function whyNot({ code, signal, lines }: EarlyEnd): string {
   return isCrash({ code, signal }) ? sentences.crashed(how) : sentences.ended(how);
 }
 
-/** A fault of the program's own; others end it by other signals. */
+/** True for a crash, as opposed to an external kill. */
 export function isCrash({ code, signal }: Pick<EarlyEnd, 'code' | 'signal'>): boolean {
   return signal === null ? CRASH_CODES.has(code ?? 0) : CRASHES.has(signal);
 }

@@ -1,19 +1,22 @@
-/** Where links may listen and dial. */
+/** Validates the addresses that the transport listens on and dials. */
 import { formatAddress } from '../../shared/contract/address.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
 import type { Address } from './types.ts';
 
-/** An address that links cannot use; the message is one sentence for the user. */
+/** The address is invalid. The message is shown to the user. */
 export class LinkAddressError extends Error {
-  override readonly name = 'LinkAddressError';
+  override readonly name = 'TransportAddressError';
 }
 
-/** The address is fine, and yet listening there failed; the message is one sentence for the user. */
+/** The address is valid, but listening on it failed. The message is shown to the user. */
 export class LinkListenError extends Troubled {
-  override readonly name = 'LinkListenError';
+  override readonly name = 'TransportListenError';
 }
 
-/** Throws LinkAddressError unless there is a host and a port; port 0 (any free one) is for listening only. */
+/**
+ * Throws TransportAddressError unless host and port are valid. Port 0 (any free port) is allowed only for
+ * listening.
+ */
 export function assertLinkAddress(address: Address, purpose: 'listen' | 'dial'): void {
   const { host, port } = address;
   if (host === '') throw new LinkAddressError(`Cannot ${purpose} on port ${port} of no address.`);
@@ -22,12 +25,12 @@ export function assertLinkAddress(address: Address, purpose: 'listen' | 'dial'):
   }
 }
 
-/** A host as sockets name it: IPv4 that came in on an IPv6 socket is IPv4 (RFC 4291 §2.5.5.2). */
+/** Converts an IPv4-mapped IPv6 address to plain IPv4 (RFC 4291 §2.5.5.2). */
 export function plainHost(host: string | undefined): string {
   return (host ?? '').replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, '');
 }
 
-/** The failure of a listening socket, as a sentence. */
+/** Wraps a socket's listen error in a user-facing one. */
 export function listenError(address: Address, cause: unknown): LinkListenError {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error';
   const why =

@@ -1,9 +1,12 @@
-/** Which start of a workstation speaks: a cloned disk, or a machine that was rolled back, is known by it. */
+/** Identifies one start of a workstation, so that a cloned disk or a rolled-back machine can be detected. */
 
-/** `counter` is raised and `nonce` drawn anew, on disk, with each start. */
+/** Every start increments `counter`, generates a new `nonce` and persists both. */
 export type Boot = Readonly<{ counter: number; nonce: string }>;
 
-/** Whether `boot` is neither the one that is known nor a later one. @param known null: none is */
+/**
+ * Whether `boot` is neither the known boot nor a later one.
+ * @param known null if no boot is known yet
+ */
 export function isCopy(known: Boot | null, boot: Boot): boolean {
   if (known === null || boot.counter > known.counter) return false;
   return boot.counter < known.counter || boot.nonce !== known.nonce;

@@ -1,4 +1,7 @@
-/** Links and certificates in Electron's runtime, whose TLS is BoringSSL: stricter in places than Node's OpenSSL. */
+/**
+ * Runs the transport and certificates under Electron, whose BoringSSL is stricter in places than Node's
+ * OpenSSL.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,9 +12,9 @@ import { build } from 'vite';
 import { expect, it, onTestFinished } from 'vitest';
 import { ELECTRON } from '../testing/app-process.ts';
 
-it('members link up, hear each other, and are judged and refused', async () => {
+it("connects, exchanges messages, and verifies and rejects peers under BoringSSL", async () => {
   const electron = process.env[ELECTRON];
-  if (electron === undefined) throw new Error(`${ELECTRON} names no Electron`);
+  if (electron === undefined) throw new Error(`${ELECTRON} is not set`);
   const outDir = await mkdtemp(join(tmpdir(), 'printraft-boringssl-'));
   onTestFinished(() => rm(outDir, { recursive: true }));
   await build({

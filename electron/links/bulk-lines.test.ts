@@ -4,7 +4,7 @@ import type { Connection } from './connection.ts';
 
 const addresses = [7100, 7101].map((port) => ({ host: '10.0.0.2', port }));
 
-/** Lines, and whom they dialled at which port. */
+/** Creates a pool that records each dial as `peer:port`. */
 function lines() {
   const dialled: string[] = [];
   const bulk = new BulkLines(
@@ -24,8 +24,8 @@ function ticks(bulk: BulkLines, count: number): void {
   for (let n = 0; n < count; n++) bulk.tick();
 }
 
-describe('a line for what is large', () => {
-  it('is dialled when there is something to send, and there once it is open', () => {
+describe("BulkPool", () => {
+  it("dials on first use and returns the connection once it is open", () => {
     const { bulk, dialled } = lines();
     expect(bulk.to('b')).toBeNull();
     expect(bulk.to('b')).toBeNull();
@@ -35,7 +35,7 @@ describe('a line for what is large', () => {
     expect(bulk.to('b')).toBe(line.connection);
   });
 
-  it('is tried again every ten seconds where it does not open, at each address in turn', () => {
+  it("retries every ten seconds, rotating through the addresses", () => {
     const { bulk, dialled } = lines();
     for (let second = 0; second < 25; second++) {
       bulk.to('b');
@@ -44,7 +44,7 @@ describe('a line for what is large', () => {
     expect(dialled).toEqual(['b:7100', 'b:7101', 'b:7100']);
   });
 
-  it('that closes is dialled again', () => {
+  it("redials after the connection closes", () => {
     const { bulk, dialled } = lines();
     bulk.to('b');
     const line = connection();
@@ -56,7 +56,7 @@ describe('a line for what is large', () => {
     expect(dialled).toHaveLength(2);
   });
 
-  it('is closed once nothing was sent for ten seconds', () => {
+  it("closes a connection after ten idle seconds", () => {
     const { bulk } = lines();
     bulk.to('b');
     const line = connection();
@@ -70,14 +70,14 @@ describe('a line for what is large', () => {
     expect(bulk.of('b')).toEqual([]);
   });
 
-  it('that nobody waits for any more is closed when it opens', () => {
+  it("closes a connection that opens when it is no longer needed", () => {
     const { bulk } = lines();
     const line = connection();
     bulk.opened('b', 'dialled', line.connection);
     expect(line.state.closed).toBe(true);
   });
 
-  it('that the peer opened is the peer’s to send on, and a later one replaces it', () => {
+  it("does not send on inbound connections and keeps only the latest", () => {
     const { bulk, dialled } = lines();
     const [first, second] = [connection(), connection()];
     bulk.opened('b', 'accepted', first.connection);
@@ -89,7 +89,7 @@ describe('a line for what is large', () => {
     expect(bulk.of('b')).toEqual([second.connection]);
   });
 
-  it('is not dialled where nobody knows an address', () => {
+  it("does not dial a peer without a known address", () => {
     const dialled: string[] = [];
     const bulk = new BulkLines(
       () => [],

@@ -1,22 +1,22 @@
 /**
- * Connections for what is large (snapshots), one with each peer that it is sent to, beside the links: heartbeats never
- * wait behind it. Opened when there is something to send, by whoever sends; closed when nothing was for a while. Until
- * one is open, or where none can be, what is large goes over the link.
+ * Keeps a separate connection per peer for bulk data (snapshots), so that heartbeats never queue behind it.
+ * The sender opens it on demand and closes it when idle. While none is open, bulk data uses the main
+ * connection.
  */
 import type { NodeId } from '../raft/types.ts';
 import type { Connection } from './connection.ts';
 import type { Address, Peer } from './types.ts';
 
-/** Ticks (seconds) without anything sent, after which a line is closed. */
+/** A connection is closed after this many idle ticks (seconds). */
 const IDLE_TICKS = 10;
-/** Ticks between attempts to open one. */
+/** Ticks between dial attempts. */
 const AGAIN_TICKS = 10;
 
 type Line = {
   connection: Connection | null;
-  /** Ticks since something was to be sent. */
+  /** Ticks since the last use. */
   idle: number;
-  /** Ticks until it may be dialled again. */
+  /** Ticks until the next dial is allowed. */
   wait: number;
   attempts: number;
 };
@@ -25,16 +25,16 @@ export class BulkLines {
   readonly #peers: () => readonly Peer[];
   readonly #dial: (peer: NodeId, address: Address) => void;
   readonly #lines = new Map<NodeId, Line>();
-  /** Those that peers have opened, to send on. */
+  /** Connections that peers opened to send to this node. */
   readonly #incoming = new Map<NodeId, Connection>();
 
-  /** @param dial is to end in `opened` or in nothing */
+  /** @param dial must lead to a call of `opened` if it succeeds */
   constructor(peers: () => readonly Peer[], dial: (peer: NodeId, address: Address) => void) {
     this.#peers = peers;
     this.#dial = dial;
   }
 
-  /** The line to send on; null: there is none now, and the next attempt to open one is under way. */
+  /** Returns the connection to send on. If there is none, dials when an attempt is due and returns null. */
   to(peer: NodeId): Connection | null {
     const line = this.#lines.get(peer) ?? { connection: null, idle: 0, wait: 0, attempts: 0 };
     this.#lines.set(peer, line);
@@ -47,7 +47,7 @@ export class BulkLines {
     return null;
   }
 
-  /** It is introduced. Who opened it sends on it. */
+  /** Registers an authenticated connection. Only the side that dialled sends on it. */
   opened(peer: NodeId, direction: 'dialled' | 'accepted', connection: Connection): void {
     if (direction === 'accepted') {
       this.#incoming.get(peer)?.close();
@@ -65,14 +65,14 @@ export class BulkLines {
     if (line?.connection === connection) line.connection = null;
   }
 
-  /** Those with this peer. */
+  /** Returns the peer's connections in both directions. */
   of(peer: NodeId): readonly Connection[] {
     const own = this.#lines.get(peer)?.connection ?? null;
     const theirs = this.#incoming.get(peer);
     return [...(own === null ? [] : [own]), ...(theirs === undefined ? [] : [theirs])];
   }
 
-  /** To be called once a second. */
+  /** Call once a second. */
   tick(): void {
     for (const connection of this.#incoming.values()) connection.tick();
     for (const [peer, line] of this.#lines) {

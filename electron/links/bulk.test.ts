@@ -1,4 +1,4 @@
-/** What is large, over real sockets. */
+/** Tests bulk connections over real sockets. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { tlsNet, type TestNode, type TlsNet } from './testing/nodes.ts';
 
@@ -14,7 +14,10 @@ afterEach(() => net.stop());
 
 const full = (node: TestNode) => node.links.drops()['backlog full'] ?? 0;
 
-/** Sends more at once than may wait, and then as much as has room on a link of its own. @returns whether it had */
+/**
+ * Overfills the backlog with bulk messages, then sends two normal ones.
+ * @returns whether the normal ones were accepted
+ */
 function hasRoomBeside(from: TestNode, to: string): boolean {
   for (let n = 0; n < 6; n++) from.links.send(to, { type: 'large', data: 'x'.repeat(60_000) }, 'bulk');
   const before = full(from);
@@ -22,20 +25,20 @@ function hasRoomBeside(from: TestNode, to: string): boolean {
   return full(from) === before;
 }
 
-it('goes over the link at first, and soon beside it: what is ordinary does not wait behind it', async () => {
+it("moves bulk messages to their own connection so that they do not block normal ones", async () => {
   expect(hasRoomBeside(a!, 'b')).toBe(false);
   await expect.poll(() => hasRoomBeside(a!, 'b')).toBe(true);
   await b!.until(() => b!.messages.some(({ type }) => type === 'last'));
   expect(b!.messages.filter(({ type }) => type === 'large').length).toBeGreaterThan(4);
 });
 
-it('is not dialled for what is ordinary, and opens no second link', async () => {
+it("emits no up or down event for a bulk connection", async () => {
   await expect.poll(() => hasRoomBeside(a!, 'b')).toBe(true);
   expect(b!.told.filter(({ type }) => type === 'up')).toHaveLength(1);
   expect(a!.told.filter(({ type }) => type === 'down')).toHaveLength(0);
 });
 
-it('has no line without a link: the next link begins without one', async () => {
+it("closes the bulk connection together with the main one", async () => {
   await expect.poll(() => hasRoomBeside(a!, 'b')).toBe(true);
   const isUp = ({ type }: { type: string }) => type === 'up';
   b!.links.disconnect('a', 'refused');

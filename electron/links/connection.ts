@@ -1,4 +1,4 @@
-/** One TLS socket with frames on it: batching, a bounded backlog, and noticing that nobody is there. */
+/** A framed TLS connection with write batching, a bounded backlog and keepalives. */
 import type { TLSSocket } from 'node:tls';
 import { plainHost } from './address.ts';
 import { decodeBody, encodeFrame, type FrameFault, FrameReader } from './frames.ts';
@@ -8,44 +8,44 @@ export type ConnectionFault =
   FrameFault | 'undecodable frame' | 'handshake failed' | 'no hello in time' | 'silent';
 
 export type ConnectionHandlers = Readonly<{
-  /** The handshake is done; false closes the connection. */
+  /** The TLS handshake finished. Return false to close the connection. */
   secured: () => boolean;
-  /** The first frame; false closes the connection. */
+  /** Receives the first frame. Return false to close the connection. */
   hello: (value: unknown) => boolean;
-  /** Every later frame. */
+  /** Receives every later frame. */
   message: (value: unknown) => void;
-  /** Why this side is about to close it. */
+  /** Reports why this side is about to close the connection. */
   fault: (fault: ConnectionFault) => void;
-  /** It is of no use any more, for whatever reason; called once, from within `close` and `end` too. */
+  /** Called once when the connection becomes unusable, including synchronously from `close` and `end`. */
   closed: () => void;
-  /** Nothing is left of it. */
+  /** The socket has been released. */
   gone: () => void;
 }>;
 
 export type ConnectionLimits = Readonly<{
   maxFrameBytes: number;
   maxBacklogBytes: number;
-  /** The hello must be here within this time, the time to connect and the handshake included. */
+  /** Deadline for the hello, including connecting and the TLS handshake. */
   helloMs: number;
-  /** Closed at this many `tick`s without a byte received. */
+  /** The connection is closed after this many ticks without receiving a byte. */
   silentTicks: number;
-  /** How long a last frame may take to leave. */
+  /** Time allowed for flushing the final frame. */
   lastMs: number;
 }>;
 
-/** The other side hears something of this one after so many `tick`s at the latest. */
+/** A ping is sent after this many ticks without other output. */
 const MUTE_TICKS = 3;
 /**
- * After so much was read, others have a turn of the event loop. Node alone reads up to 2 MiB in one: the changes that wait for a
- * workstation that stood still for a while would hold it for 50 ms and more.
+ * Yield to the event loop after reading this much. Node would read up to 2 MiB per turn, so catching up after
+ * a stall could block for 50 ms or more.
  */
 const TURN_BYTES = 64 * 1024;
-/** … or after reading took so long: until V8 has compiled the code for them, that many bytes of changes take 20 ms. */
+/** Also yield after this long: until V8 has optimised the code, `YIELD_AFTER_BYTES` of entries take 20 ms. */
 const TURN_MS = 1;
-/** A frame of its own that says nothing: shows the other side that this one lives. */
+/** Keepalive frame. */
 const PING = encodeFrame(null);
 
-/** `leaving`: of no use any more, but its last frame is under way. */
+/** `leaving`: unusable, but still flushing its final frame. */
 type State = 'securing' | 'greeting' | 'open' | 'leaving' | 'closed';
 
 export class Connection {
@@ -60,13 +60,13 @@ export class Connection {
   #pending: Buffer[] = [];
   #pendingBytes = 0;
   #silent = 0;
-  /** `tick`s since something was sent. */
+  /** Ticks since the last send. */
   #mute = 0;
-  /** What was read since others were last given a turn, and how long that took. */
+  /** Bytes read and time spent since the last yield. */
   #readBytes = 0;
   #readMs = 0;
 
-  /** @param direction decides which event tells that the handshake is done */
+  /** @param direction selects the event that signals the end of the handshake */
   constructor(
     socket: TLSSocket,
     direction: 'dialled' | 'accepted',
@@ -89,27 +89,30 @@ export class Connection {
     });
   }
 
-  /** Bytes handed over and not yet taken by the kernel. */
+  /** Bytes queued but not yet accepted by the kernel. */
   get backlog(): number {
     return this.#pendingBytes + this.#socket.writableLength;
   }
 
-  /** Nothing waits to be sent, and nothing came since the last `tick`. */
+  /** True if nothing is queued and nothing has arrived since the last tick. */
   get isQuiet(): boolean {
     return this.backlog === 0 && this.#silent > 0;
   }
 
-  /** Open for so long that whatever the other side had dialled before has come about, or was given up. */
+  /**
+   * True once the connection has been open long enough for any earlier dial by the peer to have finished or
+   * timed out.
+   */
   get isSettled(): boolean {
     return performance.now() - this.#openedAt > this.#limits.helloMs;
   }
 
-  /** The address of this computer that it is on; empty while it has none. */
+  /** Local address of the socket, or empty if it has none yet. */
   get localHost(): string {
     return plainHost(this.#socket.localAddress);
   }
 
-  /** No hello is awaited, or it came: from now on every frame is a message, of that size at most. */
+  /** Stops waiting for a hello. Every later frame is a message of at most `maxFrameBytes`. */
   introduced(maxFrameBytes = this.#limits.maxFrameBytes): void {
     if (this.#useless()) return;
     clearTimeout(this.#timer);
@@ -118,7 +121,10 @@ export class Connection {
     this.#maxFrameBytes = maxFrameBytes;
   }
 
-  /** Queues a frame; all of one turn of the event loop leave in one write. False: backlog full, dropped. */
+  /**
+   * Queues a frame. Frames from one event loop turn are written together. Returns false and drops the frame
+   * if the backlog is full.
+   */
   send(frame: Buffer): boolean {
     if (this.#useless()) return true;
     if (this.backlog >= this.#limits.maxBacklogBytes) return false;
@@ -130,8 +136,8 @@ export class Connection {
   }
 
   /**
-   * To be called once a second. Counts calls, not time: after this computer slept, or was busy for
-   * long, what the other side sent meanwhile is read before it is called silent.
+   * Call once a second. Counts calls rather than elapsed time, so that after a sleep or stall, buffered input
+   * is read before the peer is timed out.
    */
   tick(): void {
     if (this.#state !== 'open') return;
@@ -143,8 +149,8 @@ export class Connection {
   }
 
   /**
-   * Closes it behind a last frame and what was queued before it. What comes in meanwhile is read and dropped:
-   * unread, it would make the kernel take the last frame back.
+   * Flushes the queue and a final frame, then closes. Input is still read and discarded, because unread data
+   * would make the kernel reset the connection and lose the frame.
    */
   end(last: Buffer): void {
     if (this.#useless()) return;
@@ -218,7 +224,7 @@ export class Connection {
     setImmediate(() => this.#socket.resume());
   }
 
-  /** Hands one frame on; false once nothing more is wanted. */
+  /** Dispatches one frame. Returns false to stop reading. */
   #take(body: Uint8Array): boolean {
     const decoded = decodeBody(body);
     if (!decoded.ok) {
@@ -238,7 +244,10 @@ export class Connection {
     this.close();
   }
 
-  /** A method, because handlers may close the connection behind the compiler's back. */
+  /**
+   * A method rather than an inline check, because handlers can change the state after TypeScript has narrowed
+   * it.
+   */
   #useless(): boolean {
     return this.#state === 'closed' || this.#state === 'leaving';
   }

@@ -1,6 +1,7 @@
 /**
- * What is said on one connection, from its handshake to its end. The protocol tells a newcomer, who is handed to the door, from a
- * member. Of two members the one that dialled says hello first; the other answers with its own or with a refusal. Then come messages.
+ * Runs the protocol on one connection, from handshake to close. ALPN separates joiners, which go to the join
+ * listener, from members. Between members, the dialling side sends its hello first, and the other replies
+ * with its own or a rejection. Messages follow.
  */
 import type { TLSSocket } from 'node:tls';
 import { formatAddress } from '../../shared/contract/address.ts';
@@ -24,40 +25,42 @@ import { parseRefusal, type Refusal } from './refusal.ts';
 import { type Credentials, JOIN_PROTOCOL, peerCertificate } from './secure.ts';
 import type { Address, Hello, Judge, RefusalCode } from './types.ts';
 
-/** Who was dialled, where and for what. */
 export type Dialled = Readonly<{ peer: NodeId; address: Address; protocol: string }>;
 
-/** This node's end of all its conversations. */
+/** Local state shared by all sessions. */
 export type OwnEnd = Readonly<{
   self: () => Omit<Hello, 'link'>;
   judge: Judge;
   limits: ConnectionLimits;
-  /** By protocol. */
+  /** Keyed by ALPN protocol. */
   lanes: ReadonlyMap<string, Lane>;
   door: JoinDoor;
   held: HeldConnections;
   drops: Drops;
-  /** This node's first frame to that one. */
+  /** Encodes this node's hello for the peer. */
   helloTo: (peer: NodeId) => Buffer;
-  /** Closes it behind one frame that says why. */
+  /** Sends a rejection frame and closes the connection. */
   refuse: (connection: Connection, code: RefusalCode, sentence: string) => void;
-  /** This node was refused. @param by null: who said so does not prove to be of this shop */
+  /**
+   * Called when a peer rejects this node.
+   * @param by null if the sender is not a verified member of this shop
+   */
   onRefused: (by: NodeId | null, code: RefusalCode) => void;
-  /** What a peer said that has introduced itself. */
+  /** Delivers a message from an authenticated peer. */
   deliver: (from: NodeId, value: unknown) => void;
 }>;
 
-/** A socket whose handshake has begun. */
+/** A socket whose TLS handshake has started. */
 export type Begun = Readonly<{
   socket: TLSSocket;
-  /** What it was made on; null: it has the connection to itself. */
+  /** The stream under the TLS socket, or null if the connection is not throttled. */
   rationed: RationedStream | null;
   credentials: Credentials;
-  /** Null: it was accepted. */
+  /** Null for an inbound connection. */
   dialled: Dialled | null;
 }>;
 
-/** Takes it over, until it is closed or `held` closes it. */
+/** Takes ownership of the socket until it closes or the connection tracker closes it. */
 export function converse(own: OwnEnd, begun: Begun): void {
   new Conversation(own, begun);
 }
@@ -70,9 +73,9 @@ class Conversation implements ConnectionHandlers {
   readonly #credentials: Credentials;
   readonly #dialled: Dialled | null;
   readonly #direction: Direction;
-  /** Of the other end, on a connection that was accepted. */
+  /** Set only for inbound connections. */
   readonly #from: string;
-  /** Who is at the other end, for people: an address, until a peer has introduced itself. */
+  /** Names the remote end in logs: its address, or its node ID once authenticated. */
   #source: string;
   #peer: NodeId | null = null;
   #certificate: Uint8Array = new Uint8Array();
@@ -151,7 +154,7 @@ class Conversation implements ConnectionHandlers {
   }
 
   fault(fault: ConnectionFault): void {
-    // A peer that is switched off is no news.
+    // Failing to reach a peer that is switched off is normal.
     if (this.#dialled !== null && (fault === 'handshake failed' || fault === 'no hello in time')) return;
     this.#own.drops.count(fault, this.#source, `Closed ${this.#source}: ${fault}.`);
   }
@@ -186,7 +189,7 @@ class Conversation implements ConnectionHandlers {
     held.stopAwaiting(this.#connection);
     this.#newcomer = door.admit(this.#socket, this.#connection, this.#credentials);
     if (this.#newcomer === null) drops.count('too many newcomers', this.#from, null);
-    // Its host may have had nothing to say to it, and it is over already.
+    // The join handler may have closed the connection synchronously.
     else if (this.#isOver) this.#newcomer.closed();
     return this.#newcomer !== null;
   }
@@ -200,7 +203,7 @@ class Conversation implements ConnectionHandlers {
     this.#lane()?.introduced(this.#connection, hello, host, this.#dialled?.address ?? null);
   }
 
-  /** Anybody could say it: only of one who proves to be of this shop does anything follow. */
+  /** Anyone can send a rejection, so it is attributed only to a verified member of this shop. */
   #wasRefused({ code, sentence, chain }: Refusal): void {
     const verdict = this.#own.judge(this.#certificate, chain, null);
     const told = `${this.#source} refused this workstation (${code}): ${quoted(sentence)}.`;

@@ -11,7 +11,7 @@ afterEach(() => {
 
 const at = (...ports: number[]): Address[] => ports.map((port) => ({ host: '127.0.0.1', port }));
 
-/** A dialer of one peer; `answer` is the port that answers, and every attempt ends at once. */
+/** Creates a dialer for one peer that answers on port `answer`. Every attempt ends immediately. */
 function dialing(addresses: () => readonly Address[], answer: number | null = null) {
   const dialled: Readonly<{ port: number; at: number }>[] = [];
   const dialer = new Dialer({
@@ -29,8 +29,8 @@ function dialing(addresses: () => readonly Address[], answer: number | null = nu
   return { dialer, dialled, ports: () => dialled.map(({ port }) => port) };
 }
 
-describe('a peer with several addresses', () => {
-  it('is tried at each in turn, and the wait grows from round to round only', async () => {
+describe("Dialer", () => {
+  it("tries each address in turn and backs off only between rounds", async () => {
     const { dialer, dialled, ports } = dialing(() => at(1, 2, 3));
     dialer.start();
     await vi.advanceTimersByTimeAsync(2_000);
@@ -41,7 +41,7 @@ describe('a peer with several addresses', () => {
     expect(gaps[5]).toBeGreaterThan(gaps[2]!);
   });
 
-  it('is tried first where it answered last', async () => {
+  it("starts with the address that last answered", async () => {
     const { dialer, ports } = dialing(() => at(1, 2, 3), 2);
     dialer.start();
     await vi.advanceTimersByTimeAsync(1_000);
@@ -49,7 +49,7 @@ describe('a peer with several addresses', () => {
     expect(ports().slice(0, 4)).toEqual([1, 2, 2, 2]);
   });
 
-  it('is not tried without an address, and is once it has one', async () => {
+  it("does not dial a peer until it has an address", async () => {
     let known: Address[] = [];
     const { dialer, ports } = dialing(() => known);
     dialer.start();

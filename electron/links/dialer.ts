@@ -1,13 +1,13 @@
-/** When to dial which peer, and where: at once at first, then less and less often, never while there is a connection. */
+/** Schedules dial attempts to disconnected peers: immediately at first, then with exponential backoff. */
 import type { NodeId } from '../raft/types.ts';
 import type { Address, Peer } from './types.ts';
 
 export type DialerOptions = Readonly<{
   peers: () => readonly Peer[];
   connected: (peer: NodeId) => boolean;
-  /** Try it there; `ended` is to be called when the attempt failed or its connection closed. */
+  /** Starts an attempt. The caller must call `ended` when it fails or its connection closes. */
   dial: (peer: NodeId, address: Address) => void;
-  /** The wait after a round of failures over all addresses, doubled up to `maxMs`; drawn from its upper half. */
+  /** Backoff after all addresses have failed. Doubles up to `maxMs`, with jitter between 50% and 100%. */
   minMs: number;
   maxMs: number;
   /** Uniform in [0, 1). */
@@ -16,11 +16,11 @@ export type DialerOptions = Readonly<{
 
 export class Dialer {
   readonly #options: DialerOptions;
-  /** How often all of its addresses were tried since it was last connected. */
+  /** Rounds over the peer's addresses since it was last connected. */
   readonly #rounds = new Map<NodeId, number>();
-  /** Which of its addresses is next. */
+  /** Index of the next address to try. */
   readonly #turns = new Map<NodeId, number>();
-  /** Where to begin. */
+  /** The address to try first. */
   readonly #preferred = new Map<NodeId, Address>();
   readonly #timers = new Map<NodeId, NodeJS.Timeout>();
   readonly #dialling = new Set<NodeId>();
@@ -42,8 +42,8 @@ export class Dialer {
   }
 
   /**
-   * Once in a while: takes up peers that are new, and forgets the failures of those that are
-   * connected. (Not when they connect: one that always hangs up again is not dialled faster for it.)
+   * Call periodically. Schedules new peers and resets the backoff of connected ones. Resetting on connect
+   * instead would redial a flapping peer at full speed.
    */
   tick(): void {
     const peers = this.#options.peers();
@@ -54,7 +54,7 @@ export class Dialer {
     this.#forget(new Set(peers.map(({ id }) => id)));
   }
 
-  /** Dials this peer soon, unless that is under way. */
+  /** Schedules a dial unless one is already scheduled or in flight. */
   want(id: NodeId): void {
     if (!this.#running || this.#timers.has(id) || this.#dialling.has(id)) return;
     const addresses = this.#find(id)?.addresses ?? [];
@@ -65,13 +65,13 @@ export class Dialer {
     );
   }
 
-  /** The next attempt begins there: the peer answered there, or is said to be there. */
+  /** Tries this address first, because the peer answered or was reported there. */
   prefer(id: NodeId, address: Address): void {
     this.#preferred.set(id, address);
     this.#turns.set(id, 0);
   }
 
-  /** The connection that `dial` made is gone. */
+  /** Reports that an attempt failed or its connection closed. */
   ended(id: NodeId): void {
     this.#dialling.delete(id);
     if (!this.#options.connected(id)) this.want(id);

@@ -1,19 +1,19 @@
-/** What was dropped or refused: counted by reason, and told once per source and reason. */
+/** Counts dropped messages and rejected connections by reason, and logs each source and reason once. */
 import type { Logger } from '../logging/logger.ts';
 import type { DropCounts, RefusalCode } from './types.ts';
 
 export type DropReason =
-  /** Of what was to be sent. */
+  /** Outbound messages. */
   | 'not connected'
   | 'backlog full'
   | 'message too large'
   | 'not encodable'
-  /** Of what came in. */
+  /** Inbound messages. */
   | 'empty frame'
   | 'oversized frame'
   | 'undecodable frame'
   | 'malformed message'
-  /** Of connections. */
+  /** Connections. */
   | 'abandoned'
   | 'handshake failed'
   | 'no certificate'
@@ -36,7 +36,7 @@ export type DropReason =
   | 'silent'
   | 'forbidden address';
 
-/** Sources are named by whoever connects: only so many are remembered. */
+/** Remote peers control the source names, so the set must be bounded. */
 const MAX_TOLD = 256;
 const MAX_SOURCE = 80;
 
@@ -49,7 +49,10 @@ export class Drops {
     this.#log = log;
   }
 
-  /** Counts it; `source` is a peer's id or an address, `sentence` what a person is told of it, once, if anything. */
+  /**
+   * Counts a drop, and logs `message` (if any) once per reason and source.
+   * @param source a peer ID or an address
+   */
   count(reason: DropReason, source: string, sentence: string | null): void {
     this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + 1);
     if (sentence === null || this.#told.size >= MAX_TOLD) return;
@@ -65,7 +68,7 @@ export class Drops {
   }
 }
 
-/** A stranger's text in a sentence of ours: short, and without control characters. */
+/** Truncates and escapes untrusted text for a log message. */
 export function quoted(text: string): string {
   return JSON.stringify(text.slice(0, MAX_SOURCE));
 }

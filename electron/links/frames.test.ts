@@ -4,7 +4,7 @@ import { fuzzRuns } from '../../shared/testing/depth.ts';
 import { decodeBody, encodeFrame, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
 import { MAX_DEPTH, MAX_VALUES } from './scan.ts';
 
-/** What links carry. */
+/** Any value that the transport can carry. */
 const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 4, depthSize: 'small' },
@@ -26,8 +26,8 @@ const bodyOf = (sent: unknown) => encodeFrame(sent).subarray(HEADER_BYTES);
 const decode = (...bytes: number[]) => decodeBody(Uint8Array.from(bytes));
 const BAD = { ok: false };
 
-describe('a frame body', () => {
-  it('decodes to what was encoded', () => {
+describe("decodeBody", () => {
+  it("round-trips encoded values", () => {
     fc.assert(
       fc.property(value, (sent) => {
         expect(decodeBody(bodyOf(sent))).toEqual({ ok: true, value: sent });
@@ -35,7 +35,7 @@ describe('a frame body', () => {
     );
   });
 
-  it('does not decode when it is cut short or goes on', () => {
+  it("rejects truncated bodies and trailing bytes", () => {
     fc.assert(
       fc.property(value, fc.nat(), fc.uint8Array({ minLength: 1 }), (sent, cut, more) => {
         const body = bodyOf(sent);
@@ -45,7 +45,7 @@ describe('a frame body', () => {
     );
   });
 
-  it('of any bytes decodes or does not, and never throws', () => {
+  it("never throws on arbitrary bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const decoded = decodeBody(bytes);
@@ -55,14 +55,14 @@ describe('a frame body', () => {
     );
   });
 
-  it('holds UTF-8', () => {
+  it("rejects invalid UTF-8", () => {
     expect(decode(0xa3, 0xed, 0xa0, 0x80)).toEqual(BAD); // A lone surrogate.
     expect(decode(0xa1, 0xff)).toEqual(BAD);
     expect(decode(0xd9, 40, ...new Array<number>(39).fill(65), 0xc3)).toEqual(BAD);
     expect(decode(0xa2, 0xc3, 0xb6)).toEqual({ ok: true, value: 'ö' });
   });
 
-  it('holds no extension types, no keys but text, and nobody’s prototype', () => {
+  it("rejects extension types, non-string keys and __proto__", () => {
     expect(decode(0xd4, 1, 0)).toEqual(BAD);
     expect(decode(0xd6, 0xff, 0, 0, 0, 0)).toEqual(BAD); // A timestamp.
     expect(decode(0xc7, 1, 1, 0)).toEqual(BAD);
@@ -72,14 +72,14 @@ describe('a frame body', () => {
     expect(decode(0x81, 0xa9, ...Buffer.from('__proto__'), 0x80)).toEqual(BAD);
   });
 
-  it('nests at most 16 levels', () => {
+  it("limits nesting to 16 levels", () => {
     const nested = (levels: number) => decode(...new Array<number>(levels).fill(0x91), 0x01);
     expect(nested(MAX_DEPTH).ok).toBe(true);
     expect(nested(MAX_DEPTH + 1)).toEqual(BAD);
     expect(nested(60_000)).toEqual(BAD);
   });
 
-  it('holds a bounded number of values', () => {
+  it("limits the number of values", () => {
     const array = (count: number) => {
       const bytes = new Uint8Array(5 + count);
       new DataView(bytes.buffer).setUint32(1, count);
@@ -90,13 +90,13 @@ describe('a frame body', () => {
     expect(array(MAX_VALUES)).toBe(false);
   });
 
-  it('costs nothing for what it only claims to hold', () => {
+  it("does not allocate for overstated lengths", () => {
     const claims = [
       [0xdd, 0xff, 0xff, 0xff, 0xff],
       [0xdf, 0xff, 0xff, 0xff, 0xff],
       [0xdb, 0xff, 0xff, 0xff, 0xff],
       [0xc6, 0xff, 0xff, 0xff, 0xff],
-      // 16 MiB of pointers in each of many levels, were they believed.
+      // A naive decoder would allocate 16 MiB of pointers at each level.
       Array.from({ length: 20_000 }, () => [0xdd, 0x00, 0x20, 0x00, 0x00]).flat(),
       Array.from({ length: 20_000 }, () => [0xdc, 0xff, 0xff]).flat(),
     ].map((bytes) => Uint8Array.from(bytes));
@@ -107,7 +107,7 @@ describe('a frame body', () => {
   });
 });
 
-describe('a reader of frames', () => {
+describe("FrameReader", () => {
   const MAX = 100_000;
   const read = (chunks: readonly Uint8Array[]) => {
     const reader = new FrameReader();
@@ -123,7 +123,7 @@ describe('a reader of frames', () => {
     return { bodies, fault: null };
   };
 
-  it('finds the frames however the bytes are cut', () => {
+  it("reassembles frames from arbitrary chunks", () => {
     fc.assert(
       fc.property(fc.array(value, { minLength: 1, maxLength: 8 }), fc.array(fc.nat()), (values, cuts) => {
         const all = Buffer.concat(values.map(encodeFrame));
@@ -137,7 +137,7 @@ describe('a reader of frames', () => {
     );
   });
 
-  it('finds a frame that is cut after every byte', () => {
+  it("reassembles frames split at any byte", () => {
     const frames = Buffer.concat([encodeFrame({ a: [1, 'two'] }), encodeFrame(null)]);
     expect(read([...frames].map((byte) => Uint8Array.of(byte))).bodies).toHaveLength(2);
     for (let at = 0; at <= frames.length; at++) {
@@ -150,11 +150,11 @@ describe('a reader of frames', () => {
     ['oversized frame', [0xff, 0xff, 0xff, 0xff]],
     ['oversized frame', [0x80, 0, 0, 0]],
     ['oversized frame', [0, 1, 0x86, 0xa1]],
-  ])('calls it an %s before reading on', (fault, header) => {
+  ])("reports an %s from the header alone", (fault, header) => {
     expect(read([encodeFrame(1), Uint8Array.from(header)])).toEqual({ bodies: [Buffer.of(1)], fault });
   });
 
-  it('stops when told to', () => {
+  it("stops when the callback returns false", () => {
     const seen: number[] = [];
     const fault = new FrameReader().push(
       Buffer.concat([1, 2, 3].map(encodeFrame)),
@@ -165,8 +165,8 @@ describe('a reader of frames', () => {
   });
 });
 
-describe('an encoder', () => {
-  it('encodes an object that comes again at once no second time, and every other as it is', () => {
+describe("FrameEncoder", () => {
+  it("reuses the frame only for the same object twice in a row", () => {
     const encoder = new FrameEncoder();
     const [one, other] = [{ is: 'one' }, { is: 'other' }];
     const frame = encoder.encode(one);

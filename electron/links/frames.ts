@@ -6,7 +6,7 @@ import { Decoder, Encoder } from '@msgpack/msgpack';
 import { isSound } from './scan.ts';
 
 export const HEADER_BYTES = 4;
-/** The encoder keeps its buffer for the next message; after one larger than this it gets a new one. */
+/** The encoder reuses its buffer. It is replaced after a larger message, to release the memory. */
 const KEEP_BYTES = 2 * 1024 * 1024;
 
 let encoder = newEncoder();
@@ -17,8 +17,8 @@ function newEncoder(): Encoder {
 }
 
 /**
- * The frame of a value: null, booleans, numbers, well-formed strings, Uint8Array, arrays, plain
- * objects; a property that is undefined is left out. Throws on what MessagePack has no word for.
+ * Encodes null, booleans, numbers, well-formed strings, Uint8Array, arrays and plain objects. Omits undefined
+ * properties. Throws on values that MessagePack cannot represent.
  */
 export function encodeFrame(value: unknown): Buffer {
   const body = encoder.encodeSharedRef(value);
@@ -29,12 +29,12 @@ export function encodeFrame(value: unknown): Buffer {
   return frame;
 }
 
-/** Encodes what goes to one peer after the other: an object that comes again at once is not encoded anew. */
+/** Caches the last frame, so that a message broadcast to several peers is encoded once. */
 export class FrameEncoder {
   #value: unknown = undefined;
   #frame: Buffer | null = null;
 
-  /** As `encodeFrame`. Whoever hands an object over changes it no more. */
+  /** Like `encodeFrame`. The caller must not mutate `value` afterwards. */
   encode(value: unknown): Buffer {
     if (this.#frame === null || value !== this.#value) {
       this.#frame = encodeFrame(value);
@@ -49,13 +49,13 @@ export type Decoded = Readonly<{ ok: true; value: unknown }> | Readonly<{ ok: fa
 const NOT_DECODABLE: Decoded = { ok: false };
 
 /**
- * The value in a frame's body. Binary in it is a view of `body`. Never throws, and takes no more
- * memory than a small multiple of `body`, whatever the bytes claim.
+ * Decodes a frame body. Binary values are views of `body`. Never throws, and uses at most a small multiple of
+ * the body's size in memory, whatever lengths it declares.
  */
 export function decodeBody(body: Uint8Array): Decoded {
   if (!isSound(body)) return NOT_DECODABLE;
   try {
-    // A Buffer would make the binary in it Buffers too, which are not what was sent.
+    // Decoding a Buffer would return binary values as Buffers instead of Uint8Arrays.
     const bytes = new Uint8Array(body.buffer, body.byteOffset, body.byteLength);
     return { ok: true, value: decoder.decode(bytes) };
   } catch {
@@ -63,10 +63,10 @@ export function decodeBody(body: Uint8Array): Decoded {
   }
 }
 
-/** What the other side sent cannot be a frame; nothing after it can be trusted either. */
+/** An invalid frame header. The rest of the stream is unusable. */
 export type FrameFault = 'empty frame' | 'oversized frame';
 
-/** Cuts a stream of bytes into frame bodies. Holds at most one unfinished frame. */
+/** Splits a byte stream into frame bodies. Buffers at most one partial frame. */
 export class FrameReader {
   readonly #header = new Uint8Array(HEADER_BYTES);
   #headerBytes = 0;
@@ -74,9 +74,9 @@ export class FrameReader {
   #bodyBytes = 0;
 
   /**
-   * Takes the next bytes and hands over each body that is complete with them, until `take` returns
-   * false. Bodies may be views of `chunk`. Returns what is wrong, or null.
-   * @param maxBytes the longest body accepted, asked anew for each frame
+   * Consumes a chunk and passes each complete body to `onBody` until it returns false. Bodies may be views of
+   * `chunk`. Returns a fault, or null.
+   * @param maxBytes body size limit, evaluated for each frame
    */
   push(chunk: Uint8Array, maxBytes: () => number, take: (body: Uint8Array) => boolean): FrameFault | null {
     let at = 0;
@@ -93,7 +93,7 @@ export class FrameReader {
           if (!take(chunk.subarray(at - length, at))) return null;
           continue;
         }
-        // One block of the announced length, which is bounded, however small the pieces come.
+        // Allocate the bounded length once, however small the chunks are.
         this.#body = new Uint8Array(length);
         this.#bodyBytes = 0;
       }

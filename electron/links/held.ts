@@ -1,20 +1,20 @@
-/** The connections that hold a socket, and how many of them may be on their way in or out. */
+/** Tracks every connection that holds a socket, and limits how many may be opening or closing. */
 import type { Connection } from './connection.ts';
 import type { Direction } from './peer-table.ts';
 
-/** Connections accepted and not yet introduced, the handshake included; one more closes the oldest of them. */
+/** Limit on inbound connections that have not yet sent a hello. One more evicts the oldest. */
 export const MAX_GREETING = 64;
-/** Refused ones whose last frame is under way; further ones go without. */
+/** Limit on rejected connections still flushing their final frame. Further ones are closed without it. */
 const MAX_LEAVING = 64;
 
 export class HeldConnections {
   readonly #all = new Set<Connection>();
-  /** In the order they came. */
+  /** Oldest first. */
   readonly #greeting = new Set<Connection>();
-  /** Those of which only a last frame is left. */
+  /** Connections that are flushing their final frame. */
   readonly #leaving = new Set<Connection>();
 
-  /** To be called before a connection is accepted. True: the oldest that has not introduced itself was closed for it. */
+  /** Call before accepting a connection. Returns true if the oldest pending connection was evicted. */
   makeRoom(): boolean {
     if (this.#greeting.size < MAX_GREETING) return false;
     const [oldest] = this.#greeting;
@@ -27,12 +27,12 @@ export class HeldConnections {
     if (direction === 'accepted') this.#greeting.add(connection);
   }
 
-  /** No hello is awaited of it any more. */
+  /** Marks the connection as no longer waiting for a hello. */
   stopAwaiting(connection: Connection): void {
     this.#greeting.delete(connection);
   }
 
-  /** Closes it behind a last frame, or without where too many are leaving. */
+  /** Closes the connection after a final frame, or immediately if too many are already closing. */
   end(connection: Connection, last: () => Buffer): void {
     if (this.#leaving.size >= MAX_LEAVING) return connection.close();
     this.#leaving.add(connection);
@@ -44,7 +44,7 @@ export class HeldConnections {
     this.#leaving.delete(connection);
   }
 
-  /** Closes those on that address of this computer. */
+  /** Closes all connections on a local address. */
   closeOn(host: string): void {
     for (const connection of [...this.#all]) if (connection.localHost === host) connection.close();
   }

@@ -1,4 +1,4 @@
-/** The first frame in each direction: who speaks, to whom, and of which shop. */
+/** The hello is the first frame in each direction. It identifies the sender, the recipient and the shop. */
 import { z } from 'zod';
 import { type DropReason, quoted } from './drops.ts';
 import type { Hello, Judge, RefusalCode } from './types.ts';
@@ -6,21 +6,21 @@ import type { NodeId } from '../raft/types.ts';
 
 const MAGIC = 'printraft';
 const VERSION = 3;
-/** No hello is longer, so nobody unknown makes this node hold more than that. */
+/** Bounds the memory that an unauthenticated peer can make this node use. */
 export const MAX_HELLO_BYTES = 64 * 1024;
 
-/** Of authorities that are shown: how many, how long each may be, and all of them that are sent. */
+/** Limits on the CA chain: number of certificates, length of each, and total length sent. */
 const MAX_CHAIN = 64;
 const MAX_CERTIFICATE = 4_096;
 const MAX_CHAIN_SENT = 48 * 1024;
 
-/** What every version's hello has; the rest is read only of one's own version. */
+/** Fields common to all protocol versions. The rest is parsed only if the version matches. */
 const Preface = z.object({ magic: z.literal(MAGIC), version: z.int() });
 
 const Id = z.string().min(1).max(64);
 const Port = z.int().min(0).max(65_535);
 
-/** Certificates of authorities, DER in base64, oldest first. */
+/** CA certificates as base64 DER, oldest first. */
 export const Chain = z.array(z.string().max(MAX_CERTIFICATE)).max(MAX_CHAIN);
 
 const Frame = z.object({
@@ -36,21 +36,21 @@ const Frame = z.object({
   chain: Chain,
 });
 
-/** What goes on the wire as the first frame to that node. */
+/** Builds the hello to send to node `to`. */
 export function helloFrame(self: Hello, chain: readonly string[], to: NodeId): unknown {
   const { clusterId, epoch, node, name, http, boot, link, quitting } = self;
   const said = { to, clusterId, epoch, node, name, http, boot, link, quitting };
   return { magic: MAGIC, version: VERSION, ...said, chain: recentChain(chain) };
 }
 
-/** The newest authorities, as many as a hello has room for. */
+/** Returns as many of the newest CA certificates as fit in a hello. */
 export function recentChain(chain: readonly string[]): readonly string[] {
   const recent = chain.slice(-MAX_CHAIN);
   while (recent.reduce((sum, { length }) => sum + length, 0) > MAX_CHAIN_SENT) recent.shift();
   return recent;
 }
 
-/** `code` is what the refused side is told; `reason` is what it is counted as here. */
+/** `code` is sent to the rejected peer; `reason` is counted locally. */
 export type HelloRefusal = Readonly<{
   reason: DropReason;
   code: RefusalCode;
@@ -62,14 +62,14 @@ export type HelloResult =
 
 export type HelloContext = Readonly<{
   self: Pick<Hello, 'clusterId' | 'epoch' | 'node' | 'boot'>;
-  /** The node that was dialled, or null on a connection that was accepted. */
+  /** The node that was dialled, or null for an inbound connection. */
   expected: NodeId | null;
-  /** What TLS proved the other side to hold the key of, DER. */
+  /** The peer's DER certificate. TLS has proved that the peer holds its key. */
   certificate: Uint8Array;
   judge: Judge;
 }>;
 
-/** Judges the first frame of a connection: what it says, and whether the certificate bears it out. */
+/** Validates a hello and checks it against the peer's certificate. */
 export function checkHello(value: unknown, context: HelloContext): HelloResult {
   const preface = Preface.safeParse(value);
   if (!preface.success) return refuse('not printraft', '', 'unknown protocol');
@@ -95,7 +95,7 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
   if (verdict.node !== node)
     return refuse('unknown node', node, `its certificate belongs to ${quoted(verdict.node)}`);
   if (node === self.node) {
-    // An address that was thought to be another's may be this computer's own: that is no copy.
+    // A peer's supposed address may lead back to this process, which is not a clone.
     const { counter, nonce } = hello.boot;
     const isThis = counter === self.boot.counter && nonce === self.boot.nonce;
     if (isThis) return refuse('own id', node, 'the address leads back to this node');

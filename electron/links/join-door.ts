@@ -1,19 +1,19 @@
-/** The member's end of joining connections: how many there may be, and for how long. */
+/** Accepts join connections on a member, limiting their number and lifetime. */
 import type { TLSSocket } from 'node:tls';
 import type { Connection } from './connection.ts';
 import { type FramedHandlers, framedSocket, MAX_JOIN_FRAME, type OnJoin } from './joins.ts';
 import type { Credentials } from './secure.ts';
 
-/** Newcomers at once. */
+/** Maximum concurrent joiners. */
 const MAX_JOINS = 16;
-/** Somebody has to walk over and compare digits. */
+/** Long enough for a user to walk over and compare the digits. */
 const JOIN_MS = 10 * 60_000;
 
 export class JoinDoor {
   readonly #onJoin: OnJoin | null;
   readonly #open = new Map<Connection, NodeJS.Timeout>();
 
-  /** @param onJoin null: nobody is let in here */
+  /** @param onJoin null if this node accepts no joiners */
   constructor(onJoin: OnJoin | null) {
     this.#onJoin = onJoin;
   }
@@ -22,7 +22,10 @@ export class JoinDoor {
     return this.#onJoin !== null;
   }
 
-  /** Takes a connection whose handshake is done; null: there are too many. `closed` must reach the handlers. */
+  /**
+   * Accepts a connection after its TLS handshake, or returns null at the limit. The caller must eventually
+   * call the returned `closed`.
+   */
   admit(socket: TLSSocket, connection: Connection, credentials: Credentials): FramedHandlers | null {
     if (this.#onJoin === null || this.#open.size >= MAX_JOINS) return null;
     connection.introduced(MAX_JOIN_FRAME);

@@ -1,7 +1,6 @@
 /**
- * Connections of somebody who wants in (`printraft-join/1`), at both ends: small frames over TLS, few at once,
- * and not for long. What is said on them is for `membership/joining/` to know; each side gets both certificates,
- * to bind what it says to this very connection.
+ * Both ends of a join connection (`printraft-join/1`): short-lived, with small frames over TLS. The protocol
+ * itself is in `membership/joining/`. Each side gets both certificates, for channel binding.
  */
 import { formatAddress } from '../../shared/contract/address.ts';
 import { type MembershipSaid, memberSaid, type NobodyWhy } from '../../shared/contract/membership-words.ts';
@@ -14,33 +13,32 @@ import type { Address, LinkIdentity } from './types.ts';
 
 export const MAX_JOIN_FRAME = 16 * 1024;
 const MAX_JOIN_BACKLOG = 256 * 1024;
-/** As between members. */
+/** Same as between members. */
 const SILENT_TICKS = 7;
 const PING = encodeFrame(null);
 
 export type FramedSocket = Readonly<{
-  /** The host that the other side speaks from. */
   remoteAddress: string;
   /** DER. */
   ownCertificate: Uint8Array;
-  /** DER; null: it showed none. That it holds the key is proved, and nothing else. */
+  /** DER, or null if the peer presented none. Only possession of the key has been verified. */
   peerCertificate: Uint8Array | null;
-  /** Throws RangeError on a frame over 16 KiB; dropped once the socket is closed. */
+  /** Throws RangeError for a frame over 16 KiB. Does nothing once the socket is closed. */
   send: (value: unknown) => void;
-  /** Closes behind what was sent. `closed` is called at once. */
+  /** Flushes and closes. Calls `closed` synchronously. */
   end: () => void;
 }>;
 
 export type FramedHandlers = Readonly<{
   message: (value: unknown) => void;
-  /** Called once, however it ended. */
+  /** Called exactly once, whatever the cause. */
   closed: () => void;
 }>;
 
-/** What becomes of a newcomer's socket; called when the handshake is done, before any message. */
+/** Returns the handlers for a join socket. Called after the TLS handshake and before any message. */
 export type OnJoin = (socket: FramedSocket) => FramedHandlers;
 
-/** Nobody that speaks PrintRaft answers there; the message is one sentence. */
+/** No PrintRaft node answered at the address. */
 export class JoinDialError extends Error {
   override readonly name = 'JoinDialError';
   readonly said: MembershipSaid;
@@ -53,7 +51,7 @@ export class JoinDialError extends Error {
 }
 
 export type JoinTiming = Readonly<{
-  /** For connecting and the handshake, ms. */
+  /** Timeout in ms for connecting and the TLS handshake. */
   handshake: number;
   ping: number;
 }>;
@@ -61,10 +59,10 @@ export type JoinTiming = Readonly<{
 const defaultTiming: JoinTiming = { handshake: 5_000, ping: 1_000 };
 
 /**
- * Connects to a member of the shop that one wants to get into. Resolves once the handshake is done and `open`
- * was asked what becomes of the messages; whom the certificate belongs to is for the caller to find out.
- * @param own key and certificate of this side, which may be self-made
- * Rejects with JoinDialError or LinkAddressError.
+ * Connects to a member of the shop to be joined. Resolves after the TLS handshake, once `open` has supplied
+ * the handlers. The caller must verify the peer's certificate. Rejects with JoinDialError or
+ * TransportAddressError.
+ * @param own this side's key and certificate, which may be self-signed
  */
 export async function dialJoin(
   address: Address,
@@ -111,7 +109,6 @@ const dialFaults: Partial<Record<ConnectionFault, NobodyWhy>> = {
   'no hello in time': 'late',
 };
 
-/** Of a connection on which somebody wants in. */
 const limits = {
   maxFrameBytes: MAX_JOIN_FRAME,
   maxBacklogBytes: MAX_JOIN_BACKLOG,
@@ -121,7 +118,7 @@ const limits = {
 
 const unused: Pick<ConnectionHandlers, 'hello' | 'gone'> = { hello: () => false, gone: () => undefined };
 
-/** What a connection looks like to those who speak on it. */
+/** Wraps a connection in the interface that the join protocol uses. */
 export function framedSocket(
   socket: TLSSocket,
   connection: Connection,
@@ -135,7 +132,7 @@ export function framedSocket(
       const frame = encodeFrame(value);
       if (frame.length - HEADER_BYTES > MAX_JOIN_FRAME)
         throw new RangeError(`A frame of ${frame.length - HEADER_BYTES} bytes is too long for joining.`);
-      // Somebody who reads nothing of the little that is said is not worth keeping.
+      // Join traffic is tiny, so a full backlog means that the peer is not reading.
       if (!connection.send(frame)) connection.close();
     },
     end: () => connection.end(PING),

@@ -1,4 +1,4 @@
-/** What members' connections are for, told by ALPN: links, and lines for what is large beside them. */
+/** Handlers for the two kinds of member connection, main and bulk, selected by ALPN. */
 import type { NodeId } from '../raft/types.ts';
 import { type Boot, isCopy } from './boot.ts';
 import type { BulkLines } from './bulk-lines.ts';
@@ -8,17 +8,24 @@ import type { Direction, PeerTable } from './peer-table.ts';
 import type { Address, Hello } from './types.ts';
 
 export type Lane = Readonly<{
-  /** Who is at its other end is known and believed. @param dialled where this node found it; null: it came */
+  /**
+   * The peer has been authenticated.
+   * @param dialled the address dialled, or null for an inbound connection
+   */
   introduced: (connection: Connection, hello: Hello, host: string, dialled: Address | null) => void;
-  /** Whether what that peer says on it counts. */
+  /** Whether to deliver this peer's messages. */
   hears: (peer: NodeId) => boolean;
-  /** It is of no use any more. @param peer null: nobody was introduced @param dialled whom this node had dialled */
+  /**
+   * The connection closed.
+   * @param peer null if it was never authenticated
+   * @param dialled the node that was dialled, if any
+   */
   over: (connection: Connection, direction: Direction, peer: NodeId | null, dialled: NodeId | null) => void;
 }>;
 
 const directionOf = (dialled: Address | null): Direction => (dialled === null ? 'accepted' : 'dialled');
 
-/** @param down the last link with this peer is closed */
+/** @param down called when the last connection to a peer closes */
 export function linkLane(
   peers: PeerTable,
   dialer: Dialer,
@@ -30,13 +37,15 @@ export function linkLane(
     introduced: (connection, hello, host, dialled) => {
       const { node, boot } = hello;
       const direction = directionOf(dialled);
-      // A link is with one boot, the later one: else a copied disk and its original would take turns, or speak in one direction each.
+      // Keep only the later boot. Otherwise a clone and its original would alternate, or each hold one
+      // direction.
       const others = peers.of(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
       if (others.some((other) => isCopy(boots.get(other) ?? null, boot))) return connection.close();
       for (const other of others) other.close();
       boots.set(connection, boot);
       if (dialled !== null) dialer.prefer(node, dialled);
-      // Nobody dials who has a link. So the peer lost its end of the one before, unless both have dialled at once.
+      // A connected node does not dial, so the peer must have lost the previous connection, unless both sides
+      // dialled at once.
       peers.get(node, direction)?.close();
       const ours = peers.get(node, 'dialled');
       if (ours?.isSettled === true) ours.close();
@@ -55,7 +64,7 @@ export function linkLane(
 export function bulkLane(peers: PeerTable, bulk: BulkLines): Lane {
   return {
     introduced: (connection, { node }, _host, dialled) => bulk.opened(node, directionOf(dialled), connection),
-    // Of whom the link is down, nothing comes any more.
+    // Deliver nothing from a peer whose main connection is down.
     hears: (peer) => peers.has(peer),
     over: (connection, _direction, peer) => {
       if (peer !== null) bulk.closed(peer, connection);

@@ -1,4 +1,4 @@
-/** What any kind of links promises. */
+/** Contract tests for every transport implementation. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeFrame, HEADER_BYTES } from './frames.ts';
 import {
@@ -13,7 +13,7 @@ import {
 
 const numbers = (count: number): Note[] => Array.from({ length: count }, (_, n) => ({ type: 'n', n }));
 
-/** A message whose frame body is exactly that long. */
+/** Builds a message whose frame body has exactly this size. */
 function messageOf(bytes: number): Note {
   const overhead = encodeFrame({ type: 'big', text: 'x'.repeat(40_000) }).length - HEADER_BYTES - 40_000;
   return { type: 'big', text: 'x'.repeat(bytes - overhead) };
@@ -22,7 +22,7 @@ function messageOf(bytes: number): Note {
 describe.each([
   ['TLS', tlsNet],
   ['memory', memoryNet],
-])('links over %s', (_, createNet) => {
+])("%s transport", (_, createNet) => {
   let net: TestNet;
   beforeEach(() => {
     net = createNet();
@@ -36,7 +36,7 @@ describe.each([
     return { a, b };
   }
 
-  it('tell each side once that the other is there, and who it is', async () => {
+  it("emits one up event on each side with the hello of the peer", async () => {
     const { a, b } = await pair();
     expect(a.told).toEqual([
       { type: 'up', peer: 'b', hello: helloOf('b', { name: 'Bench by the door', http: null }) },
@@ -45,7 +45,7 @@ describe.each([
     expect([...a.links.connected()]).toEqual(['b']);
   });
 
-  it('connect everybody with everybody', async () => {
+  it("connects a full mesh", async () => {
     const [a, b, c] = [await net.start('a'), await net.start('b'), await net.start('c')];
     await Promise.all([a.untilConnected('b', 'c'), b.untilConnected('a', 'c'), c.untilConnected('a', 'b')]);
     b.links.send('c', { type: 'to c' });
@@ -55,7 +55,7 @@ describe.each([
     expect(c.told.at(-1)).toEqual({ type: 'message', from: 'b', message: { type: 'to c' } });
   });
 
-  it('deliver everything in order, both ways at once', async () => {
+  it("delivers messages in order in both directions at once", async () => {
     const { a, b } = await pair();
     for (const note of numbers(5_000)) {
       a.links.send('b', note);
@@ -67,7 +67,7 @@ describe.each([
     expect(a.links.drops()).toEqual({});
   });
 
-  it('carry numbers, text, binary, nothing, lists and maps as they are, and leave out what is undefined', async () => {
+  it("preserves numbers, strings, binary, null, arrays and maps, and omits undefined", async () => {
     const { a, b } = await pair();
     const note = {
       type: 'all',
@@ -84,7 +84,7 @@ describe.each([
     expect((b.messages[0]!['binary'] as Uint8Array).constructor).toBe(Uint8Array);
   });
 
-  it('carry what a message was when it was sent', async () => {
+  it("is unaffected by mutating a message after sending it", async () => {
     const { a, b } = await pair();
     const list = [1];
     a.links.send('b', { type: 'list', list });
@@ -93,7 +93,7 @@ describe.each([
     expect(b.messages).toEqual([{ type: 'list', list: [1] }]);
   });
 
-  it('carry a message of just the longest frame, and drop one a byte longer', async () => {
+  it("delivers a message of the maximum size and drops one a byte longer", async () => {
     const { a, b } = await pair();
     const longest = messageOf(MAX_FRAME);
     a.links.send('b', messageOf(MAX_FRAME + 1));
@@ -103,7 +103,7 @@ describe.each([
     expect(a.links.drops()).toEqual({ 'message too large': 1 });
   });
 
-  it('drop and count what exceeds the backlog, and go on', async () => {
+  it("drops and counts messages beyond the backlog limit, then recovers", async () => {
     const { a, b } = await pair();
     const filler = 'x'.repeat(10_000);
     const count = Math.ceil((2 * MAX_BACKLOG) / filler.length);
@@ -111,22 +111,22 @@ describe.each([
     const dropped = a.links.drops()['backlog full'] ?? 0;
     expect(dropped).toBeGreaterThan(count / 3);
     await b.untilMessages(count - dropped);
-    // That the kernel took it all may be told to the sender after the other side has read it.
+    // The sender may see the write complete only after the receiver has read it.
     await expect.poll(() => a.links.backlogs().get('b')).toBe(0);
     a.links.send('b', { type: 'after' });
     await b.until(() => b.messages.at(-1)?.type === 'after');
-    // Those that came are the first ones: nothing overtakes.
+    // The delivered messages are a prefix of those sent.
     expect(b.messages.slice(0, -1).map((note) => note['n'])).toEqual([...Array(count - dropped).keys()]);
   });
 
-  it('drop and count what is for nobody that is connected', async () => {
+  it("drops and counts messages to unconnected peers", async () => {
     const { a } = await pair();
     a.links.send('z', { type: 'n' });
     a.links.send('a', { type: 'n' });
     expect(a.links.drops()).toEqual({ 'not connected': 2 });
   });
 
-  it('drop and count what is no message, and go on', async () => {
+  it("drops and counts malformed messages without disconnecting", async () => {
     const { a, b } = await pair();
     a.links.send('b', { no: 'type' } as unknown as Note);
     a.links.send('b', { type: 'good' });
@@ -135,7 +135,7 @@ describe.each([
     expect(b.links.drops()).toEqual({ 'malformed message': 1 });
   });
 
-  it('tell that a peer is gone, and find it again after its restart', async () => {
+  it("reports a stopped peer as down and reconnects after its restart", async () => {
     const { a, b } = await pair();
     await b.links.stop();
     await a.until(() => a.told.at(-1)?.type === 'down');
@@ -153,7 +153,7 @@ describe.each([
     expect(a.messages).toEqual([{ type: 'back' }]);
   });
 
-  it('keep another shop and another epoch out, counted (edge case 36)', async () => {
+  it("rejects and counts peers from another shop or epoch", async () => {
     const a = await net.start('a');
     const b = await net.start('b', { clusterId: 'cluster-2' });
     const c = await net.start('c', { epoch: 1 });
@@ -164,7 +164,7 @@ describe.each([
     expect(heard).toEqual([]);
   });
 
-  it('cut a peer off at once and tell it why', async () => {
+  it("disconnects a peer immediately and sends it the reason", async () => {
     const { a, b } = await pair();
     a.links.disconnect('b', 'removed');
     expect(a.told.at(-1)).toEqual({ type: 'down', peer: 'b' });
@@ -177,7 +177,7 @@ describe.each([
     await b.until(() => b.told.some(({ type }) => type === 'down'));
   });
 
-  it('tell nothing once they are stopped, send nothing, and stop twice alike', async () => {
+  it("emits and sends nothing after stop, which is idempotent", async () => {
     const { a, b } = await pair();
     b.links.send('a', { type: 'late' });
     const stopping = a.links.stop();

@@ -1,6 +1,6 @@
 /**
- * Links without sockets, for tests: nodes in one process, with delays and cuts at will. Messages go
- * through the same encoding, check and limits as on a socket, so nobody shares an object with anybody.
+ * In-process transport for tests, with configurable delays and partitions. Messages go through the same
+ * encoding, validation and limits as on a socket, so nodes never share objects.
  */
 import type { NodeId } from '../raft/types.ts';
 import { Drops } from './drops.ts';
@@ -9,17 +9,17 @@ import type { Address, DropCounts, Hello, LinkEvents, Links, RefusalCode } from 
 
 export type MemoryNetworkOptions<M> = Readonly<{
   decode: (value: unknown) => M | null;
-  /** How long a message is under way, in ms; asked for each. Those of one connection keep their order. */
+  /** Latency in ms, evaluated per message. Order is preserved within a connection. */
   delay?: (from: NodeId, to: NodeId) => number;
   maxFrameBytes?: number;
-  /** What may be under way in one direction of a connection, in bytes. */
+  /** Maximum bytes in flight in each direction of a connection. */
   maxBacklogBytes?: number;
 }>;
 
 export type MemoryNetwork<M> = Readonly<{
-  /** A node's links; it meets every other node that is started, except of another shop or epoch. */
+  /** Creates a node's transport. It connects to every running node of the same shop and epoch. */
   links: (self: Hello) => Links<M>;
-  /** Closes the connection between two nodes, with what is under way, until healed. */
+  /** Disconnects two nodes until `heal`, dropping messages in flight. */
   cut: (a: NodeId, b: NodeId) => void;
   heal: (a: NodeId, b: NodeId) => void;
 }>;
@@ -124,7 +124,7 @@ class MemoryLinks<M> implements Links<M> {
     }
     way.queue.push(frame);
     way.bytes += frame.length;
-    // Each timer delivers the oldest, whichever fires first: so the order stays.
+    // Every timer delivers the oldest frame, which preserves order.
     const ms = delay(this.self.node, to);
     if (ms > 0) setTimeout(() => this.#deliver(way), ms);
     else setImmediate(() => this.#deliver(way));
@@ -182,7 +182,7 @@ class MemoryLinks<M> implements Links<M> {
     this.#events?.up(peer.self.node, peer.self, 'memory');
   }
 
-  /** Closes the connection with that peer on both sides. */
+  /** Closes both ends of the connection to the peer. */
   hangUp(peer: NodeId): void {
     const other = this.#close(peer)?.to;
     if (other !== undefined) other.#close(this.self.node);

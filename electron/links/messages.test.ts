@@ -12,7 +12,7 @@ const configuration = fc
   .tuple(fc.uniqueArray(id, { minLength: 1, maxLength: 7 }), fc.uniqueArray(id, { maxLength: 3 }))
   .map(([ids, others]) => ({
     voters: ids.slice(0, Math.ceil(ids.length / 2)),
-    // Some stay as voters, some as learners, some not at all.
+    // Some outgoing voters remain voters, some become learners and some leave.
     outgoing: [...new Set([...ids.slice(1, 3), ...others])],
     learners: ids.slice(Math.ceil(ids.length / 2)),
   }));
@@ -44,7 +44,7 @@ const append = fc
     return { type: 'append' as const, term: term + above, prevIndex, prevTerm, entries, commit, ...mark };
   });
 
-/** One arbitrary for each type: a type that is added does not compile until it is here. */
+/** One arbitrary per message type. Adding a type without one is a compile error. */
 const arbitraries: { [T in Message['type']]: fc.Arbitrary<Extract<Message, { type: T }>> } = {
   preVote: fc.record({ type: fc.constant('preVote'), term: whole, lastIndex: whole, lastTerm: whole }),
   preVoteReply: fc.record({ type: fc.constant('preVoteReply'), term: whole, granted: fc.boolean() }),
@@ -106,13 +106,13 @@ const overTheWire = (value: unknown) => {
   return decoded.value;
 };
 
-/** Every number, list and so on in a value, as a path. */
+/** Lists the path of every nested value. */
 function paths(value: unknown, here: readonly (string | number)[] = []): (readonly (string | number)[])[] {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [here];
   return [here, ...Object.entries(value).flatMap(([key, inner]) => paths(inner, [...here, key]))];
 }
 
-/** A copy with something else at that path. */
+/** Returns a copy with the value at `path` replaced. */
 function replaced(value: unknown, path: readonly (string | number)[], by: unknown): unknown {
   const [key, ...rest] = path;
   if (key === undefined) return by;
@@ -126,9 +126,9 @@ const append1 = (entries: unknown, more: object = {}) =>
   parseRaftMessage({ type: 'append', term: 5, prevIndex: 3, prevTerm: 2, commit: 0, entries, ...more });
 const noop = (index: unknown, term: unknown) => ({ index, term, payload: { kind: 'noop' } });
 
-describe('a message of Raft at the door', () => {
+describe("parseRaftMessage", () => {
   for (const [type, arbitrary] of each) {
-    it(`is the same after its way over the wire: ${type}`, () => {
+    it(`round-trips ${type}`, () => {
       fc.assert(
         fc.property(arbitrary, (sent) => {
           expect(parseRaftMessage(overTheWire(sent))).toEqual(sent);
@@ -138,7 +138,7 @@ describe('a message of Raft at the door', () => {
   }
 
   it.each([NaN, -1, -0, 1.5, Infinity, 2 ** 53, '7', null, true, [7], 7n, undefined])(
-    'has no %s for a number',
+    "rejects %s as a number",
     (bad) => {
       for (const [, arbitrary] of each) {
         const [valid] = fc.sample(arbitrary, { numRuns: 1, seed: 1 });
@@ -150,7 +150,7 @@ describe('a message of Raft at the door', () => {
   );
 
   it.each([[['__proto__']], ['__proto__'], ['constructor'], ['toString'], [''], [7], [null]])(
-    'is of a known type, which %j is not',
+    "rejects the unknown type %j",
     (type) => {
       expect(parseRaftMessage({ type, term: 1, ref: 1 })).toBeNull();
       expect(append1([{ index: 4, term: 2, payload: { kind: type } }])).toBeNull();
@@ -158,13 +158,13 @@ describe('a message of Raft at the door', () => {
   );
 
   it.each([[null], [7], ['append'], [[]], [new Uint8Array(3)], [undefined], [[{ type: 'readIndex' }]]])(
-    'is a map, which %j is not',
+    "rejects the non-object %j",
     (value) => {
       expect(parseRaftMessage(value)).toBeNull();
     },
   );
 
-  it('carries entries that follow each other, of terms that neither fall nor exceed its own', () => {
+  it("requires contiguous entries whose terms neither decrease nor exceed the message term", () => {
     expect(append1([noop(4, 2), noop(5, 2), noop(6, 5)])).not.toBeNull();
     expect(append1([noop(5, 2)])).toBeNull();
     expect(append1([noop(4, 2), noop(6, 2)])).toBeNull();
@@ -176,14 +176,14 @@ describe('a message of Raft at the door', () => {
     expect(append1([noop(2 ** 53, 2)], { prevIndex: Number.MAX_SAFE_INTEGER })).toBeNull();
   });
 
-  it('carries at most 10,000 entries', () => {
+  it("accepts at most 10,000 entries", () => {
     const entries = (count: number) => Array.from({ length: count }, (_, n) => noop(4 + n, 2));
     expect(append1(entries(10_000))).not.toBeNull();
     expect(append1(entries(10_001))).toBeNull();
     expect(append1(Array(10_001).fill(null))).toBeNull();
   });
 
-  it('names members by ids of 1 to 64 characters, each once, one voter at least', () => {
+  it("requires unique member IDs of 1 to 64 characters and at least one voter", () => {
     const change = (voters: unknown, learners: unknown = []) =>
       append1([
         {
@@ -204,7 +204,7 @@ describe('a message of Raft at the door', () => {
     expect(change(['\ud800'])).toBeNull();
   });
 
-  it('may name a voter of before again, as voter or learner, but not twice', () => {
+  it("allows an outgoing voter to be a voter or learner too, but not to be listed twice", () => {
     const change = (outgoing: unknown) =>
       append1([
         {
@@ -224,7 +224,7 @@ describe('a message of Raft at the door', () => {
     expect(change(Array.from({ length: 1_001 }, (_, n) => `n${n}`))).toBeNull();
   });
 
-  it('leaves behind what it does not know, however deep', () => {
+  it("strips unknown fields, however deeply nested", () => {
     let deep: unknown = 1;
     for (let n = 0; n < 10_000; n++) deep = [deep];
     expect(parseRaftMessage({ type: 'readIndex', term: 1, ref: 2, more: deep })).toEqual({
@@ -235,7 +235,7 @@ describe('a message of Raft at the door', () => {
     expect(parseRaftMessage({ type: 'readIndex', term: deep, ref: 2 })).toBeNull();
   });
 
-  it('never throws on a mutated message; what still passes is a fixed point', () => {
+  it("never throws on a mutated message, and round-trips any that it accepts", () => {
     fc.assert(
       fc.property(message, fc.nat(), fc.anything(), (valid, where, by) => {
         const all = paths(valid);

@@ -1,4 +1,4 @@
-/** How links over TLS are set up. */
+/** Options of the TLS transport. */
 import type { Logger } from '../logging/logger.ts';
 import type { Ration } from '../rations/token-buckets.ts';
 import type { OnJoin } from './joins.ts';
@@ -8,44 +8,51 @@ import type { Address, Hello, Judge, LinkIdentity, Peer } from './types.ts';
 export type LinkTiming = Readonly<{
   /** A connection without a hello is closed after this time. */
   hello: number;
-  /** Who said nothing else says at least that it lives after three of these; who is silent for seven is given up. */
+  /**
+   * Keepalive tick. An idle connection sends a ping after three ticks and times out after seven without
+   * input.
+   */
   ping: number;
-  /** The wait between attempts to dial a peer grows from one to the other. */
+  /** Bounds of the dial backoff. */
   dialMin: number;
   dialMax: number;
 }>;
 
 export const defaultTiming: LinkTiming = { hello: 2_000, ping: 1_000, dialMin: 50, dialMax: 1_000 };
-/** Each handshake costs the event loop a millisecond or more: whoever connects without end must not get all of them. */
+/**
+ * Each handshake blocks the event loop for a millisecond or more, so one client must not be able to
+ * monopolise it.
+ */
 export const defaultAccept: Ration = { burst: 64, perSecond: 16 };
 
 export type TlsLinksOptions<M> = Readonly<{
-  /** What this node tells about itself, asked anew for each hello; its ids never change. */
+  /** This node's hello, evaluated for each connection. The IDs must not change. */
   self: () => Omit<Hello, 'link'>;
   identity: LinkIdentity;
-  /** Port 0 takes any free one. */
+  /** Port 0 picks a free port. */
   listen: Address;
-  /** The other nodes to dial, and where; asked anew before each attempt. */
+  /** The peers to dial, evaluated before each attempt. */
   peers: () => readonly Peer[];
-  /** Who may speak; also somebody who is not among `peers`. */
+  /** Authorises a peer, which need not be in `peers`. */
   judge: Judge;
-  /** What becomes of newcomers; without it nobody is let in here. */
+  /** Handles join connections. If omitted, they are rejected. */
   onJoin?: OnJoin;
-  /** Checks a decoded frame: the message, or null if it is none. */
+  /** Validates a decoded frame. Returns null if it is not a valid message. */
   decode: (value: unknown) => M | null;
-  /** The longest frame sent or accepted, in bytes without its header. */
+  /** Maximum size of a frame body, sent or received. */
   maxFrameBytes?: number;
-  /** What one connection may hold unsent, in bytes, before messages to that peer are dropped. */
+  /** Unsent bytes allowed per connection before messages are dropped. */
   maxBacklogBytes?: number;
   timing?: Partial<LinkTiming>;
-  /** Connections that one address may open. */
+  /** Rate limit on new connections per address. */
   accept?: Ration;
   /**
-   * Whether a member is known to be at that host, by more than anybody could claim. Connections with other hosts are rationed until
-   * their hello is believed (`rations/rationed-stream.ts`), and pass through JavaScript for good. Absent: none is.
+   * Whether a member has been verified at this host. Connections with other hosts are throttled until their
+   * hello is accepted (see `ThrottledStream`) and pass through JavaScript for their whole lifetime. Defaults
+   * to no hosts.
    */
   isMembersHost?: (host: string) => boolean;
-  /** Ms of the event loop for each of those other hosts. */
+  /** Budget of event loop time, in ms, for each unverified host. */
   strangers?: Ration;
   random?: () => number;
   log?: Logger;

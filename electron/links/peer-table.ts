@@ -1,11 +1,11 @@
-/** The open connections, at most one with each peer in each direction. */
+/** The open connections: at most one per peer and direction. */
 import type { NodeId } from '../raft/types.ts';
 import type { Connection } from './connection.ts';
 
-/** Who opened it: this node or the peer. */
+/** Whether this node or the peer opened the connection. */
 export type Direction = 'dialled' | 'accepted';
 
-/** `spare`: the one of two on which nobody sends, as of the last look. */
+/** `spare`: the connection that was unused at the last check. */
 type Pair = { dialled: Connection | null; accepted: Connection | null; spare?: Connection | null };
 
 export class PeerTable {
@@ -28,7 +28,7 @@ export class PeerTable {
     return [...this.#pairs.values()].flatMap((pair) => both(pair));
   }
 
-  /** Those with this peer. */
+  /** Returns the peer's connections in both directions. */
   of(peer: NodeId): Connection[] {
     const pair = this.#pairs.get(peer);
     return pair === undefined ? [] : both(pair);
@@ -38,7 +38,9 @@ export class PeerTable {
     return this.#pairs.get(peer)?.[direction] ?? null;
   }
 
-  /** The one to send on: both sides choose the one dialled by the smaller id, if there are two. */
+  /**
+   * Returns the connection to send on. If there are two, both sides pick the one dialled by the smaller ID.
+   */
   preferred(peer: NodeId): Connection | null {
     const pair = this.#pairs.get(peer);
     if (pair === undefined) return null;
@@ -46,8 +48,8 @@ export class PeerTable {
   }
 
   /**
-   * To be called now and then: what this node dialled while the peer did so too, and nobody sent on between two calls, since
-   * both sides prefer the other one. Each connection kept costs both a sign of life every few seconds.
+   * Call periodically. Returns outbound connections left over from a simultaneous dial that stayed unused
+   * between two calls. Keeping them would cost both sides a ping every few seconds.
    */
   superfluous(): Connection[] {
     const found: Connection[] = [];
@@ -60,7 +62,7 @@ export class PeerTable {
     return found;
   }
 
-  /** True when it is the first with this peer. */
+  /** Returns true if this is the first connection to the peer. */
   add(peer: NodeId, direction: Direction, connection: Connection): boolean {
     const known = this.#pairs.get(peer);
     if (known !== undefined) {
@@ -71,7 +73,7 @@ export class PeerTable {
     return true;
   }
 
-  /** True when it was the last with this peer. */
+  /** Returns true if this was the last connection to the peer. */
   remove(peer: NodeId, direction: Direction, connection: Connection): boolean {
     const pair = this.#pairs.get(peer);
     if (pair?.[direction] !== connection) return false;

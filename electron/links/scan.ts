@@ -1,24 +1,24 @@
 /**
- * A look over MessagePack bytes before they are decoded. The decoder allocates an array as long as its
- * header claims: a few bytes, nested, would cost gigabytes. So first, without allocating: is
- * everything there that the headers promise, is it shallow and not too many pieces, and is it only
- * what links use (nil, booleans, numbers, UTF-8 strings, binary, arrays, maps with string keys)?
+ * Validates MessagePack before it is decoded. The decoder allocates arrays at their declared length, so a few
+ * nested headers could cost gigabytes. This pass checks, without allocating, that all declared data is
+ * present, that depth and value count are bounded, and that only the transport's types occur (nil, booleans,
+ * numbers, UTF-8 strings, binary, arrays, maps with string keys).
  * https://github.com/msgpack/msgpack/blob/master/spec.md
  */
 import { isUtf8 } from 'node:buffer';
 
-/** Messages nest entries, payloads, configurations and commands: far fewer levels than this. */
+/** Far deeper than any real message. */
 export const MAX_DEPTH = 16;
-/** Values in one frame, keys included. 10,000 entries of a log have 16 each at most. */
+/** Values per frame, including keys. Enough for 10,000 log entries of up to 16 values each. */
 export const MAX_VALUES = 250_000;
 
-/** Below this length, looking at each byte is quicker than the native call. */
+/** Up to this length, a byte loop is faster than the native call. */
 const SHORT = 24;
 
-/** Whether these bytes are exactly one value within the bounds above. Allocates nothing to speak of. */
+/** Whether the bytes hold exactly one value within the limits above. Allocates almost nothing. */
 export function isSound(bytes: Uint8Array): boolean {
-  const left: number[] = []; // Values still due at each level.
-  const keyed: boolean[] = []; // Whether that level is a map; keys stand where an even number is due.
+  const left: number[] = []; // Values remaining at each level.
+  const keyed: boolean[] = []; // Whether each level is a map. A key is next if an even number remain.
   let depth = 0;
   let values = 0;
   let at = 0;
@@ -54,7 +54,7 @@ type Piece =
   | Readonly<{ kind: 'scalar' | 'string'; next: number }>
   | Readonly<{ kind: 'array' | 'map'; count: number; next: number }>;
 
-/** The header at `at` and what belongs to it (for an array or map only the header), or null. */
+/** Reads the value at `offset` (only the header of an array or map). Returns null if it is invalid. */
 function readPiece(bytes: Uint8Array, at: number): Piece | null {
   const head = bytes[at];
   if (head === undefined) return null;
@@ -118,7 +118,7 @@ function text(bytes: Uint8Array, start: number, length: number): Piece | null {
   return { kind: 'string', next: end };
 }
 
-/** The decoder takes broken UTF-8 for lone surrogates, which no JSON file could hold faithfully. */
+/** The decoder turns invalid UTF-8 into lone surrogates, which would not survive in a JSON file. */
 function isText(bytes: Uint8Array, start: number, end: number): boolean {
   if (end - start > SHORT) return isUtf8(bytes.subarray(start, end));
   for (let at = start; at < end; at++) {
@@ -127,7 +127,7 @@ function isText(bytes: Uint8Array, start: number, end: number): boolean {
   return true;
 }
 
-/** Big-endian; infinite where the bytes end too early, so that whatever is that long does not fit. */
+/** Reads a big-endian length. Returns Infinity if it is truncated, so that later bounds checks fail. */
 function lengthAt(bytes: Uint8Array, at: number, width: number): number {
   if (at + width > bytes.length) return Infinity;
   let length = 0;

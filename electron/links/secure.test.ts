@@ -3,7 +3,7 @@ import { watchPublicAuthorities } from '../testing/public-authorities.ts';
 import { credentialsOf } from './secure.ts';
 import { TestShop } from './testing/shop.ts';
 
-it('links read none of the public authorities, which would hold up every start', async () => {
+it("does not load the public CAs, which would slow down startup", async () => {
   const identity = await new TestShop().identityOf('a');
   const timesRead = watchPublicAuthorities();
   credentialsOf(identity);

@@ -1,39 +1,38 @@
 /**
- * TLS as links speak it: 1.3 only, certificates both ways, nothing resumed. OpenSSL proves that the other side
- * holds its certificate's key; whom that certificate belongs to is judged elsewhere, since nothing may depend
- * on dates.
+ * Mutual TLS 1.3 without session resumption. OpenSSL only proves that the peer holds its certificate's key.
+ * The certificate is verified separately, because verification must not depend on dates.
  */
 import { constants } from 'node:crypto';
 import { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import type { Address, LinkIdentity } from './types.ts';
 
-/** What a connection is for (ALPN, RFC 7301). */
+/** ALPN protocol (RFC 7301) of the main connection between members. */
 export const LINK_PROTOCOL = 'printraft/2';
-/** For what is large, beside a link (`bulk-lines.ts`). */
+/** See `BulkPool`. */
 export const BULK_PROTOCOL = 'printraft-bulk/1';
 export const JOIN_PROTOCOL = 'printraft-join/1';
 
-/** An identity as both ends of a handshake use it. */
+/** An identity with its TLS context, used for both client and server handshakes. */
 export type Credentials = Readonly<{ identity: LinkIdentity; context: SecureContext }>;
 
-/** Throws where certificate and key do not belong together or are none. */
+/** Throws if the certificate or key is invalid, or if they do not match. */
 export function credentialsOf(identity: LinkIdentity): Credentials {
   const context = createSecureContext({
     key: pem('PRIVATE KEY', identity.privateKey),
     cert: pem('CERTIFICATE', identity.certificate),
-    // Or Node reads some 140 public authorities, of which none counts here, and holds the event loop for up to 0.1 s.
+    // Otherwise Node loads about 140 irrelevant public CAs, blocking the event loop for up to 100 ms.
     ca: [],
     minVersion: 'TLSv1.3',
     maxVersion: 'TLSv1.3',
-    // A resumed session would show the certificate of an earlier day.
+    // A resumed session could present an outdated certificate.
     secureOptions: constants.SSL_OP_NO_TICKET,
     sessionIdContext: 'printraft',
   });
   return { identity, context };
 }
 
-/** The server's side of a handshake on an accepted socket; 'secure' is emitted once it is done. */
+/** Starts the server handshake on an accepted socket. Emits 'secure' when done. */
 export function secureAccepted(socket: Duplex, { context }: Credentials, protocols: string[]): TLSSocket {
   return new TLSSocket(socket, {
     isServer: true,
@@ -44,24 +43,24 @@ export function secureAccepted(socket: Duplex, { context }: Credentials, protoco
   });
 }
 
-/** Connects, unless it is given a connection, and does the client's side; 'secureConnect' is emitted once it is done. */
+/** Starts the client handshake, connecting first if given an address. Emits 'secureConnect' when done. */
 export function secureDial(to: Address | Duplex, { context }: Credentials, protocol: string): TLSSocket {
   return connect({
     ...(to instanceof Duplex ? { socket: to } : to),
     secureContext: context,
     rejectUnauthorized: false,
     ALPNProtocols: [protocol],
-    // Nobody on the LAN needs to read which host was meant.
+    // Omit SNI, which would reveal the host name on the LAN.
     servername: '',
   });
 }
 
-/** The certificate that the other side proved to hold the key of, DER; null if it showed none. */
+/** Returns the peer's DER certificate, or null if it presented none. */
 export function peerCertificate(socket: TLSSocket): Uint8Array | null {
   return socket.getPeerX509Certificate()?.raw ?? null;
 }
 
-/** DER in base64 as TLS takes it (RFC 7468). */
+/** Wraps base64 DER as PEM (RFC 7468). */
 export function pem(label: string, base64: string): string {
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ''].join('\n');

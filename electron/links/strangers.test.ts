@@ -1,4 +1,4 @@
-/** What somebody without a certificate of the shop can make a node read. */
+/** Tests the limits on what an unauthenticated peer can make a node read. */
 import { once } from 'node:events';
 import type { AddressInfo, Socket } from 'node:net';
 import { connect, createServer } from 'node:tls';
@@ -25,20 +25,20 @@ const closed = (socket: Socket) =>
       .resume(),
   );
 
-/** A key with so many certificates. */
+/** TLS options with a chain of this many certificates. */
 async function shown(certificates: number) {
   const { privateKey } = await createKeyPair();
   const cert = pem('CERTIFICATE', await selfSigned(privateKey)).repeat(certificates);
   return { key: pem('PRIVATE KEY', privateKey), cert, rejectUnauthorized: false };
 }
 
-it('a long chain of certificates is not read to its end, so that none of it is checked', async () => {
+it("closes an inbound connection before an oversized certificate chain is read or verified", async () => {
   const node = await net.start('a');
   await closed(connect({ ...net.addresses.get('a'), ...(await shown(70)), ALPNProtocols: [LINK_PROTOCOL] }));
   expect(node.links.drops()).toEqual(TOO_MUCH);
 });
 
-it('… nor that of somebody who is dialled for a member', async () => {
+it("closes an outbound connection whose server sends an oversized certificate chain", async () => {
   const server = createServer({ ...(await shown(70)), ALPNProtocols: [LINK_PROTOCOL] });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
@@ -47,7 +47,7 @@ it('… nor that of somebody who is dialled for a member', async () => {
   await expect.poll(() => Object.keys(node.links.drops())).toEqual(Object.keys(TOO_MUCH));
 });
 
-it('a newcomer that says without end that it lives is closed', async () => {
+it("disconnects a joiner that floods pings", async () => {
   const node = await net.start(
     'a',
     {},
@@ -60,7 +60,7 @@ it('a newcomer that says without end that it lives is closed', async () => {
   expect(node.links.drops()).toEqual(TOO_MUCH);
 });
 
-it('a host that has had its time waits, unless a member is known to be there', async () => {
+it("stalls a host that has used up its time budget, unless it is a known member host", async () => {
   let isKnown = false;
   const options = { strangers: { burst: 0, perSecond: 0.001 }, timing: { hello: 500 }, peers: () => [] };
   const a = await net.start('a', {}, { ...options, isMembersHost: () => isKnown });

@@ -1,4 +1,4 @@
-/** What links over TLS promise beyond what all links do: where they listen, and what strangers can do. */
+/** Tests the TLS transport beyond the shared contract: listen addresses and misbehaving peers. */
 import { execFileSync } from 'node:child_process';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -19,7 +19,7 @@ import type { Address, Hello, LinkIdentity } from './types.ts';
 const LOOPBACK = { host: '127.0.0.1', port: 0 };
 const silent = { message: () => undefined, up: () => undefined, down: () => undefined };
 
-describe('links over TLS listen and dial', () => {
+describe("TLS transport addresses", () => {
   const shop = new TestShop();
   let identity: LinkIdentity;
   beforeAll(async () => {
@@ -35,20 +35,20 @@ describe('links over TLS listen and dial', () => {
       decode: decodeNote,
     });
 
-  it.each(['0.0.0.0', '::', 'localhost', '127.0.0.1'])('on any address, as on "%s"', async (host) => {
+  it.each(['0.0.0.0', '::', 'localhost', '127.0.0.1'])("listens on \"%s\"", async (host) => {
     const links = linksAt({ host, port: 0 });
     expect((await links.start(silent)).port).toBeGreaterThan(0);
     await links.stop();
   });
 
-  it('not on what is no address, or not this computer’s', async () => {
+  it("rejects an empty or non-local host", async () => {
     await expect(linksAt({ host: '', port: 0 }).start(silent)).rejects.toThrow(LinkAddressError);
     await expect(linksAt({ host: '192.0.2.1', port: 0 }).start(silent)).rejects.toThrow(
       'Cannot listen for other workstations on 192.0.2.1:0: this computer does not have that address.',
     );
   });
 
-  it.each([-1, 65_536, 1.5, NaN])('on ports, which %d is not', async (port) => {
+  it.each([-1, 65_536, 1.5, NaN])("rejects the invalid port %d", async (port) => {
     await expect(linksAt({ ...LOOPBACK, port }).start(silent)).rejects.toThrow('is not a port');
     const peers = () => [{ id: 'b', addresses: [{ ...LOOPBACK, port }] }];
     const net = tlsNet();
@@ -57,12 +57,12 @@ describe('links over TLS listen and dial', () => {
     await net.stop();
   });
 
-  it('on one of their own, or say in a sentence that it is taken', async () => {
+  it("reports a port that is in use, and releases its own on stop", async () => {
     const first = linksAt(LOOPBACK);
     const address = await first.start(silent);
     const second = linksAt(address);
     await expect(second.start(silent)).rejects.toMatchObject({
-      name: 'LinkListenError',
+      name: 'TransportListenError',
       message: `Cannot listen for other workstations on 127.0.0.1:${address.port}: the port is in use by another program.`,
     });
     await Promise.all([first.stop(), second.stop()]);
@@ -71,7 +71,7 @@ describe('links over TLS listen and dial', () => {
     await third.stop();
   });
 
-  it('not any more once stopped, even before they listened', async () => {
+  it("does not listen after stop, even if stopped while starting", async () => {
     const links = linksAt(LOOPBACK);
     const starting = links.start(silent);
     await links.stop();
@@ -88,12 +88,12 @@ describe('links over TLS listen and dial', () => {
   });
 });
 
-describe('a node that listens over TLS', () => {
+describe("TLS transport listener", () => {
   let net: ReturnType<typeof tlsNet>;
   let node: TestNode;
   let address: Address;
   let log: string[];
-  /** Each node's certificate, made once. */
+  /** Cached identity of each node. */
   let identities: Map<string, LinkIdentity>;
   const stranger = async (as = 'b') => {
     const identity = identities.get(as) ?? (await net.shop.identityOf(as));
@@ -104,11 +104,11 @@ describe('a node that listens over TLS', () => {
     net = tlsNet();
     identities = new Map();
     log = [];
-    // It knows "b", which has an address where nobody listens.
+    // The node knows "b", initially at a dead address.
     const options = {
       log: testLogger(log),
       peers: () => [{ id: 'b', addresses: [net.addresses.get('b') ?? { host: '127.0.0.1', port: 1 }] }],
-      // Seventy handshakes at once, or 200 MB, may take a busy machine a while.
+      // Seventy concurrent handshakes, or 200 MB, can be slow on a busy machine.
       timing: { hello: 5_000, ping: 2_000 },
     };
     node = await net.start('a', {}, options);
@@ -116,7 +116,7 @@ describe('a node that listens over TLS', () => {
   });
   afterEach(() => net.stop());
 
-  /** The point of it all: whatever strangers did, a good peer is served. */
+  /** Asserts that a well-behaved peer is still served. */
   async function servesGoodPeer() {
     const b = await net.start('b');
     await Promise.all([node.untilConnected('b'), b.untilConnected('a')]);
@@ -145,7 +145,7 @@ describe('a node that listens over TLS', () => {
     ['malformed hello', { link: { port: 65_536 } }, 'b', 'a'],
     ['malformed hello', {}, 'b', 'x'.repeat(65)],
   ];
-  it.each(bad)('refuses a hello: %s %j', async (reason, more, from, to) => {
+  it.each(bad)("rejects a hello: %s %j", async (reason, more, from, to) => {
     for (let n = 0; n < 3; n++) {
       const one = (await stranger(from)).hello(from, to, more);
       await one.closed;
@@ -164,7 +164,7 @@ describe('a node that listens over TLS', () => {
     ['not printraft', { type: 'good' }],
     ['not printraft', null],
     ['not printraft', 'GET / HTTP/1.1'],
-  ])('refuses a first frame: %s', async (reason, frame) => {
+  ])("rejects a first frame: %s", async (reason, frame) => {
     const one = await stranger();
     one.socket.write(Buffer.concat([encodeFrame(frame), encodeFrame({ type: 'good' })]));
     await one.closed;
@@ -174,7 +174,7 @@ describe('a node that listens over TLS', () => {
     await servesGoodPeer();
   });
 
-  it('waits only so long for a hello', async () => {
+  it("times out waiting for a hello", async () => {
     const one = await stranger();
     one.socket.write(encodeFrame(helloFrame(helloOf('b'), [], 'a')).subarray(0, 20));
     await one.closed;
@@ -182,20 +182,20 @@ describe('a node that listens over TLS', () => {
     await servesGoodPeer();
   });
 
-  it('makes no handshake with those who gave up while it stood still, and only counts them', async () => {
+  it("counts connections abandoned during a stall and skips their handshakes", async () => {
     const giveUp = `
       for (let n = 0; n < 5; n++) {
         const socket = require('node:tls').connect(${JSON.stringify(address)});
         socket.on('connect', () => setImmediate(() => socket.destroy()));
       }`;
-    // Holds this event loop meanwhile. The system takes the connections all the same.
+    // Blocks this event loop while the kernel keeps accepting connections.
     execFileSync(process.execPath, ['--eval', giveUp]);
     await expect.poll(() => node.links.drops()).toEqual({ abandoned: 5 });
     expect(log).toEqual([]);
     await servesGoodPeer();
   });
 
-  it('reads no long frame of somebody who has not introduced himself', async () => {
+  it("rejects an oversized frame before the hello", async () => {
     const one = await stranger();
     const header = Buffer.alloc(4);
     header.writeUInt32BE(MAX_HELLO_BYTES + 1);
@@ -204,7 +204,7 @@ describe('a node that listens over TLS', () => {
     expect(node.links.drops()).toEqual({ 'oversized frame': 1 });
   });
 
-  it('holds 64 connections without hello at most, and the newest have the better chance', async () => {
+  it("keeps at most 64 connections waiting for a hello, evicting the oldest", async () => {
     await stranger();
     const crowd = await Promise.all(Array.from({ length: 69 }, () => stranger()));
     await expect.poll(() => node.links.drops()['too many without hello']).toBe(6);
@@ -212,7 +212,7 @@ describe('a node that listens over TLS', () => {
     for (const { socket } of crowd) socket.destroy();
   });
 
-  it('names sources of its log’s sentences as often as it must, and then only counts', async () => {
+  it("logs a bounded number of sources and then only counts", async () => {
     for (let n = 0; n < 300; n++) await (await stranger()).hello(`z\n${n}`, 'a').closed;
     expect(node.links.drops()['unknown node']).toBe(300);
     expect(log).toHaveLength(256);
@@ -220,7 +220,7 @@ describe('a node that listens over TLS', () => {
     expect(log.filter((sentence) => sentence.includes('\n'))).toEqual([]);
   });
 
-  it('answers a good hello with its own, and pings from then on', async () => {
+  it("replies to a valid hello with its own, then sends pings", async () => {
     const one = (await stranger()).hello('b', 'a');
     const link = { port: address.port };
     const { chain } = await net.shop.identityOf('a');
@@ -229,7 +229,7 @@ describe('a node that listens over TLS', () => {
     one.socket.destroy();
   });
 
-  it('takes a peer that connects anew for restarted', async () => {
+  it("treats a second connection from a peer as a restart", async () => {
     const first = (await stranger()).hello('b', 'a', { name: 'before' });
     await first.firstFrame();
     const second = (await stranger()).hello('b', 'a', { name: 'after' });
@@ -242,7 +242,7 @@ describe('a node that listens over TLS', () => {
     second.socket.destroy();
   });
 
-  it('closes a peer’s connection at the first frame that is none', async () => {
+  it("closes the connection at the first invalid frame", async () => {
     for (const [reason, bytes] of [
       ['undecodable frame', Buffer.from([0, 0, 0, 1, 0xc1])],
       ['empty frame', Buffer.alloc(4)],
@@ -260,7 +260,7 @@ describe('a node that listens over TLS', () => {
     await servesGoodPeer();
   });
 
-  it('bears any bytes, before a hello and after one', async () => {
+  it("survives arbitrary bytes before and after the hello", async () => {
     const hello = encodeFrame(helloFrame(helloOf('b'), [], 'a'));
     const frame = fc.uint8Array({ minLength: 1, maxLength: 300 }).map((body) => {
       const whole = Buffer.alloc(4 + body.length);
@@ -291,7 +291,7 @@ describe('a node that listens over TLS', () => {
     await servesGoodPeer();
   });
 
-  it('holds no more than its bound for a peer that does not read', async () => {
+  it("bounds the backlog of a peer that does not read", async () => {
     const peer = (await stranger()).hello('b', 'a');
     await peer.firstFrame();
     peer.socket.pause();
@@ -301,7 +301,7 @@ describe('a node that listens over TLS', () => {
       node.links.send('b', { type: 'n', filler });
       if (n % 20 === 0) await new Promise((resolve) => setImmediate(resolve));
     }
-    // 200 MB were to be sent; the kernel takes a few.
+    // Of the 200 MB sent, the kernel buffers only a few.
     expect(node.links.drops()['backlog full']).toBeGreaterThan(3_000);
     expect(process.memoryUsage().rss - before).toBeLessThan(100 * 1024 * 1024);
     peer.socket.destroy();
@@ -310,7 +310,7 @@ describe('a node that listens over TLS', () => {
   });
 });
 
-describe('a connection over TLS', () => {
+describe("TLS connection", () => {
   const nets: ReturnType<typeof tlsNet>[] = [];
   const servers: Server[] = [];
   afterEach(async () => {
@@ -323,7 +323,7 @@ describe('a connection over TLS', () => {
     return net;
   };
 
-  /** A peer that the test plays: the connections that were dialled to it, and where a node finds it. */
+  /** Starts a fake peer. Returns the connections it accepts and a `peers` option that points to it. */
   async function listening(id: string, identity: LinkIdentity, onAccepted?: (peer: Stranger) => void) {
     const accepted: Stranger[] = [];
     const server = createServer((socket) => {
@@ -337,7 +337,7 @@ describe('a connection over TLS', () => {
     return { accepted, peers: () => [{ id, addresses: [{ host: '127.0.0.1', port }] }] };
   }
 
-  it('is closed when nothing comes for long, and not before', async () => {
+  it("times out only when the peer goes silent", async () => {
     const net = newNet();
     const options = {
       timing: { ping: 60 },
@@ -346,7 +346,7 @@ describe('a connection over TLS', () => {
     const node = await net.start('a', {}, options);
     const peer = (await Stranger.at(net.addresses.get('a')!, await net.shop.identityOf('b'))).hello('b', 'a');
     await peer.firstFrame();
-    // As long as it says something, it stays.
+    // The connection stays open while the peer keeps pinging.
     for (let n = 0; n < 10; n++) {
       peer.socket.write(encodeFrame(null));
       const heard = peer.frames.length;
@@ -358,7 +358,7 @@ describe('a connection over TLS', () => {
     expect(node.told.map(({ type }) => type)).toEqual(['up', 'down']);
   });
 
-  it('lives as long as both sides do, without a message', async () => {
+  it("stays open when idle", async () => {
     const net = newNet();
     const timing = { ping: 40 };
     const a = await net.start('a', {}, { timing });
@@ -369,8 +369,8 @@ describe('a connection over TLS', () => {
     expect([...a.told, ...b.told].map(({ type }) => type)).toEqual(['up', 'up']);
   });
 
-  it('is dialled to the node that is meant, or not used', async () => {
-    // Behind b's address, somebody else listens.
+  it("is rejected if the wrong node answers", async () => {
+    // Node c listens at b's address.
     const net = newNet();
     const credentials = credentialsOf(await net.shop.identityOf('c'));
     const server = createServer((socket) => {
@@ -390,14 +390,14 @@ describe('a connection over TLS', () => {
     expect(node.told).toEqual([]);
   });
 
-  it('may be there twice, when both dialled at once: told once, used once, and one may go', async () => {
+  it("handles a simultaneous dial: emits up once, sends on one connection and survives losing it", async () => {
     const net = newNet();
     const { accepted, peers } = await listening('b', await net.shop.identityOf('b'));
-    // No ping comes behind what is looked for, and none of the two is given up before its time.
+    // Long timers, so that no ping follows the expected frames and neither connection times out.
     const node = await net.start('a', {}, { peers, timing: { hello: 60_000, ping: 60_000 } });
     await expect.poll(() => accepted.length).toBe(1);
 
-    // b dials while a's own attempt is under way, then answers that one too.
+    // b dials while a's attempt is in flight, then answers that attempt too.
     const dialledByB = (await Stranger.at(net.addresses.get('a')!, await net.shop.identityOf('b'))).hello(
       'b',
       'a',
@@ -411,7 +411,7 @@ describe('a connection over TLS', () => {
     dialledByA.socket.write(encodeFrame({ type: 'from b' }));
     await node.untilMessages(1);
 
-    // "a" is the smaller id: from now on both send on what it dialled, and hear on both.
+    // "a" is the smaller ID, so both sides now send on its connection, but receive on both.
     node.links.send('b', { type: 'over a’s' });
     await expect.poll(() => dialledByA.frames.at(-1)).toEqual({ type: 'over a’s' });
     dialledByB.socket.write(encodeFrame({ type: 'also from b' }));
@@ -432,7 +432,7 @@ describe('a connection over TLS', () => {
     expect(accepted.length).toBe(1);
   });
 
-  it('that was dialled long ago gives way when the peer dials: it has lost its end', async () => {
+  it("is replaced when the peer dials long after it was established", async () => {
     const net = newNet();
     const identity = await net.shop.identityOf('b');
     const { accepted, peers } = await listening('b', identity, (peer) => {
@@ -447,14 +447,14 @@ describe('a connection over TLS', () => {
     const anew = (await Stranger.at(net.addresses.get('a')!, identity)).hello('b', 'a');
     await anew.firstFrame();
 
-    // "a" is the smaller id, and would go on sending on what it dialled.
+    // "a" is the smaller ID, so it would otherwise keep sending on the stale connection.
     node.links.send('b', { type: 'over the new one' });
     await expect.poll(() => anew.frames).toContainEqual({ type: 'over the new one' });
     await accepted.at(-1)?.closed;
     expect(node.told.map(({ type }) => type)).toEqual(['up', 'down', 'up']);
   });
 
-  it('is given up with the address of this computer that it is on, and with no other', async () => {
+  it("closes only when its own local address is lost", async () => {
     const net = newNet();
     const node = await net.start('a', {}, { peers: () => [] });
     const peer = (await Stranger.at(net.addresses.get('a')!, await net.shop.identityOf('b'))).hello('b', 'a');
@@ -466,7 +466,7 @@ describe('a connection over TLS', () => {
     await peer.closed;
   });
 
-  it('that both sides have no use for is closed by whoever dialled it', async () => {
+  it("is closed by the dialling side if it is redundant", async () => {
     const net = newNet();
     const identity = await net.shop.identityOf('a');
     const { accepted, peers } = await listening('a', identity);
@@ -478,7 +478,7 @@ describe('a connection over TLS', () => {
     await dialledByB.firstFrame();
     dialledByB.hello('a', 'b');
 
-    // "a" is the smaller id: both send on what it dialled.
+    // "a" is the smaller ID, so both sides send on the connection it dialled.
     await dialledByB.closed;
     node.links.send('a', { type: 'over a’s' });
     await expect.poll(() => dialledByA.frames).toContainEqual({ type: 'over a’s' });
@@ -486,7 +486,10 @@ describe('a connection over TLS', () => {
     expect(node.links.drops()).toEqual({});
   });
 
-  /** Sends so many notes of 1 KiB at once, and sees to it that all come in their order. Gives the most that came in one turn. */
+  /**
+   * Sends a burst of 1 KiB messages and checks that all arrive in order. Returns the most received in one
+   * event loop turn.
+   */
   async function mostInOneTurn(count: number, decode = decodeNote): Promise<number> {
     const text = 'x'.repeat(1_024);
     const net = newNet();
@@ -504,11 +507,11 @@ describe('a connection over TLS', () => {
     return most;
   }
 
-  it('reads a flood in many turns of the event loop, all of it and in its order', async () => {
+  it("spreads a flood over many event loop turns without loss or reordering", async () => {
     expect(await mostInOneTurn(8_000)).toBeLessThan(200);
   });
 
-  it('reads less in a turn where messages take long: about one record of TLS, which holds sixteen', async () => {
+  it("reads about one TLS record (16 messages) per turn if decoding is slow", async () => {
     const slowly = (value: unknown) => {
       const end = performance.now() + 0.25;
       while (performance.now() < end);
@@ -517,7 +520,7 @@ describe('a connection over TLS', () => {
     expect(await mostInOneTurn(1_000, slowly)).toBeLessThan(24);
   });
 
-  it('sends what one turn produced in few pieces', async () => {
+  it("batches the messages of one turn into few writes", async () => {
     const net = newNet();
     const peers = () => [{ id: 'b', addresses: [{ host: '127.0.0.1', port: 1 }] }];
     const node = await net.start('a', {}, { peers });

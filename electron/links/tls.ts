@@ -1,6 +1,6 @@
 /**
- * Links over TLS 1.3, on any address: who may speak is decided by certificates, and what a connection is for by
- * ALPN. Either side dials; connections carry both ways.
+ * The TLS 1.3 transport. Certificates authenticate peers, and ALPN selects the kind of connection. Either
+ * side may dial, and connections are bidirectional.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { messageOf } from '../../shared/contract/message-of.ts';
@@ -33,28 +33,30 @@ import {
 } from './secure.ts';
 import type { Address, DropCounts, Hello, LinkEvents, LinkIdentity, Links, RefusalCode } from './types.ts';
 
-/** Times `LinkTiming.ping` without a word. Peers say something three of these apart. */
+/** Ticks (`TransportTiming.ping`) without input before a timeout. Peers ping every three. */
 const SILENT_TICKS = 7;
 const LAST_MS = 1_000;
-/** What is large and waits to be sent, in bytes: a snapshot's chunk or two. */
+/** Maximum queued bulk data in bytes: one or two snapshot chunks. */
 const MAX_BULK_BACKLOG = 192 * 1024;
 export type { TlsLinksOptions } from './options.ts';
 
 export type TlsLinks<M> = Links<M> &
   Readonly<{
-    /** From the next connection on, what this node proves itself with. Throws where it cannot be used. */
+    /** Sets the identity used for new connections. Throws if it is invalid. */
     setIdentity: (identity: LinkIdentity) => void;
-    /** The next attempt to dial that peer is at this one of its addresses. */
+    /** Makes the next dial to the peer use this one of its addresses. */
     prefer: (peer: NodeId, address: Address) => void;
-    /** This computer has that address no more. TCP would not tell: what is connected on it is closed, and dialled anew. */
+    /** Closes and redials the connections on a local address that has gone, which TCP would not report. */
     addressLost: (host: string) => void;
   }>;
 
 /**
- * Makes links; nothing is opened before `start`, which rejects with LinkAddressError for what is no address
- * and LinkListenError when listening fails. They are started once. After
- * `stop` is called no event is delivered any more. Event handlers must not throw: what they throw is
- * not caught here, since swallowing a failed assertion of the replica's would be worse than ending.
+ * Creates a transport, which opens nothing until `start` and can be started only once. `start` rejects with
+ * TransportAddressError for an invalid address and TransportListenError if listening fails. No events are
+ * delivered after `stop` is called.
+ *
+ * Event handlers must not throw. Their errors are not caught, because swallowing a failed replica assertion
+ * would be worse than crashing.
  */
 export function createTlsLinks<M>(options: TlsLinksOptions<M>): TlsLinks<M> {
   return new SecureLinks(options);
@@ -140,7 +142,7 @@ class SecureLinks<M> implements TlsLinks<M> {
 
   async #start(): Promise<Address> {
     const { listen, log } = this.#options;
-    if (this.#stopped()) throw new LinkListenError('These links were stopped already.');
+    if (this.#stopped()) throw new LinkListenError('The transport has already been stopped.');
     assertLinkAddress(listen, 'listen');
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', (cause) => reject(listenError(listen, cause)));
@@ -179,7 +181,7 @@ class SecureLinks<M> implements TlsLinks<M> {
       this.#drops.count('message too large', to, told);
       return;
     }
-    // What is large is sent again where no answer comes; on a slow line that must not pile up.
+    // Unacknowledged bulk messages are resent, and must not pile up on a slow connection.
     const isFull = lane === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
     if (isFull || !connection.send(frame)) {
       this.#drops.count('backlog full', to, `Dropped messages to ${to}: its send queue is full.`);
@@ -223,11 +225,14 @@ class SecureLinks<M> implements TlsLinks<M> {
     if (this.#ticks !== null) clearInterval(this.#ticks);
     this.#dialer.stop();
     this.#held.closeAll();
-    await this.#starting?.catch(() => undefined); // Told to whoever started it.
+    await this.#starting?.catch(() => undefined); // Already reported by `start`.
     if (this.#server.listening) await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  /** A method, because it changes behind the compiler's back while `start` waits. */
+  /**
+   * A method rather than an inline check, because the value can change across an await after TypeScript has
+   * narrowed it.
+   */
   #stopped(): boolean {
     return this.#stopping !== null;
   }

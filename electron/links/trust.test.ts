@@ -1,4 +1,4 @@
-/** Who gets in by a certificate, who is told why not, and what newcomers may say. */
+/** Tests certificate authentication, rejections and join connections. */
 import { once } from 'node:events';
 import { connect as connectTcp } from 'node:net';
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
@@ -17,7 +17,7 @@ import type { Address, LinkIdentity } from './types.ts';
 let net: TlsNet;
 let node: TestNode;
 let address: Address;
-/** Whether the host of a newcomer has nothing to say to it. */
+/** Makes the join handler close the socket immediately. */
 let endsAtOnce: boolean;
 let joined: { socket: FramedSocket; heard: unknown[]; closed: boolean }[];
 beforeEach(async () => {
@@ -56,15 +56,15 @@ async function selfMade(): Promise<LinkIdentity> {
   return { certificate: await selfSigned(privateKey), privateKey, chain: [] };
 }
 
-/** Ends the handshake, or is refused in it. */
+/** Returns the socket after a successful TLS handshake, or the error code. */
 async function handshake(options: ConnectionOptions): Promise<TLSSocket | string> {
   const socket = connect({ ...address, rejectUnauthorized: false, ...options });
   const failed = once(socket, 'error').then(([cause]: unknown[]) => (cause as { code: string }).code);
   return Promise.race([once(socket, 'secureConnect').then(() => socket), failed]);
 }
 
-describe('a link is refused', () => {
-  it('without a certificate, in one frame', async () => {
+describe("rejects a connection", () => {
+  it("without a certificate, sending one frame", async () => {
     const socket = connect({ ...address, rejectUnauthorized: false, ALPNProtocols: [LINK_PROTOCOL] });
     const stranger = new Stranger(socket);
     await stranger.closed;
@@ -72,7 +72,7 @@ describe('a link is refused', () => {
     expect(drops()).toEqual({ 'no certificate': 1 });
   });
 
-  it('with a certificate that is self-made, of another shop, or somebody else’s', async () => {
+  it("whose certificate is self-signed, from another shop or for another node", async () => {
     const { privateKey, publicKey } = await createKeyPair();
     const other = await createAuthority({ clusterId: 'cluster-1', generation: 0 });
     const ids = { clusterId: 'cluster-1', epoch: 0, node: 'b' };
@@ -88,7 +88,7 @@ describe('a link is refused', () => {
     expect(node.told).toEqual([]);
   });
 
-  it('of a removed node and of a copy, each told so (edge cases 20 and 21)', async () => {
+  it("from a removed node or a clone, sending the reason", async () => {
     net.shop.removed.add('b');
     net.shop.copies.add('boot of c');
     const b = (await Stranger.at(address, await net.shop.identityOf('b'))).hello('b', 'a');
@@ -97,7 +97,7 @@ describe('a link is refused', () => {
     expect([b.frames, c.frames]).toEqual([[refused('removed')], [refused('copy')]]);
   });
 
-  it('in TLS 1.2, in another protocol, in the clear', async () => {
+  it("that uses TLS 1.2, another protocol or plaintext", async () => {
     const credentials = credentialsOf(await net.shop.identityOf('b'));
     expect(await handshake({ maxVersion: 'TLSv1.2' })).toMatch(/^ERR_SSL|ECONNRESET/);
     const http = { secureContext: credentials.context, ALPNProtocols: ['http/1.1'] };
@@ -108,12 +108,12 @@ describe('a link is refused', () => {
     expect(drops()).toEqual({ 'handshake failed': 3 });
   });
 
-  it('of somebody who never begins the handshake, in time', async () => {
+  it("that does not start the handshake in time", async () => {
     await once(connectTcp(address).resume(), 'close');
     expect(drops()).toEqual({ 'no hello in time': 1 });
   });
 
-  it('of one address that opens too many, before any handshake', async () => {
+  it("over the per-address rate limit, before the handshake", async () => {
     const few = await net.start('f', {}, { peers: () => [], accept: { burst: 2, perSecond: 0 } });
     const sockets = Array.from({ length: 5 }, () => connectTcp(net.addresses.get('f')!).resume());
     await expect.poll(() => few.links.drops()['too many from one address']).toBe(3);
@@ -121,14 +121,14 @@ describe('a link is refused', () => {
   });
 });
 
-it('a newcomer is accepted by its certificate, though nobody has heard of it', async () => {
+it("accepts an unknown node with a valid certificate", async () => {
   const stranger = (await Stranger.at(address, await net.shop.identityOf('new'))).hello('new', 'a');
   await stranger.firstFrame();
   expect(node.told).toEqual([{ type: 'up', peer: 'new', hello: helloOf('new') }]);
   stranger.socket.destroy();
 });
 
-it('nothing is resumed: each connection shows its certificate', async () => {
+it("never resumes a TLS session", async () => {
   const options = { secureContext: credentialsOf(await net.shop.identityOf('b')).context };
   const first = connect({
     ...address,
@@ -149,8 +149,8 @@ it('nothing is resumed: each connection shows its certificate', async () => {
   first.destroy();
 });
 
-describe('who refuses', () => {
-  it('is believed when its certificate is the shop’s', async () => {
+describe("a received rejection", () => {
+  it("is attributed to a sender with a certificate of the shop", async () => {
     const b = await net.start('b', {}, { peers: () => [{ id: 'a', addresses: [address] }] });
     net.shop.removed.clear();
     await b.untilConnected('a');
@@ -159,7 +159,7 @@ describe('who refuses', () => {
     expect(b.told.find(({ type }) => type === 'refused')).toMatchObject({ peer: 'a', code: 'removed' });
   });
 
-  it('is nobody when it could not prove that, so that a stranger removes nobody', async () => {
+  it("is anonymous if the sender is unverified, so it cannot remove a node", async () => {
     const stranger = await Stranger.at(address, await selfMade());
     stranger.socket.write(encodeFrame(refusalFrame('removed', 'go away', [])));
     await stranger.closed;
@@ -167,7 +167,7 @@ describe('who refuses', () => {
   });
 });
 
-it('another identity counts from the next connection on', async () => {
+it("uses a new identity for subsequent connections", async () => {
   const identity = await net.shop.identityOf('a');
   (node.links as TlsLinks<Note>).setIdentity(identity);
   const stranger = await Stranger.at(address, await net.shop.identityOf('b'));
@@ -176,7 +176,7 @@ it('another identity counts from the next connection on', async () => {
   stranger.socket.destroy();
 });
 
-describe('somebody who wants in', () => {
+describe("a join connection", () => {
   const open = async (identity: LinkIdentity) => {
     const heard: unknown[] = [];
     let closed = false;
@@ -187,7 +187,7 @@ describe('somebody who wants in', () => {
     return { socket, heard, isClosed: () => closed };
   };
 
-  it('speaks in frames, and both sides know both certificates', async () => {
+  it("carries frames and exposes both certificates to both sides", async () => {
     const identity = await selfMade();
     const candidate = await open(identity);
     candidate.socket.send({ hello: 1 });
@@ -201,7 +201,7 @@ describe('somebody who wants in', () => {
     expect(node.told).toEqual([]);
   });
 
-  it('sends no long frame, and is not heard when it does', async () => {
+  it("neither sends nor accepts oversized frames", async () => {
     const candidate = await open(await selfMade());
     expect(() => candidate.socket.send('x'.repeat(MAX_JOIN_FRAME))).toThrow(RangeError);
     const raw = connect({ ...address, rejectUnauthorized: false, ALPNProtocols: ['printraft-join/1'] });
@@ -211,7 +211,7 @@ describe('somebody who wants in', () => {
     candidate.socket.end();
   });
 
-  it('is one of sixteen at most', async () => {
+  it("is closed if sixteen are already open", async () => {
     const identity = await selfMade();
     const all = [];
     for (let n = 0; n < 16; n++) all.push(await open(identity));
@@ -221,7 +221,7 @@ describe('somebody who wants in', () => {
     for (const { socket } of all) socket.end();
   });
 
-  it('whom the host ends at once takes no place from others', async () => {
+  it("frees its slot if the host closes it immediately", async () => {
     endsAtOnce = true;
     const identity = await selfMade();
     for (let n = 0; n < 17; n++) {
@@ -232,7 +232,7 @@ describe('somebody who wants in', () => {
     expect(joined.every(({ closed }) => closed)).toBe(true);
   });
 
-  it('hears in a sentence that nobody lets anybody in there', async () => {
+  it("fails with a readable error if no node accepts joiners at the address", async () => {
     const shut = await net.start('s', {}, { peers: () => [] });
     const at = net.addresses.get('s')!;
     const quiet = () => ({ message: () => undefined, closed: () => undefined });

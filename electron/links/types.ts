@@ -2,87 +2,90 @@ import type { Address } from '../../shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { Boot } from './boot.ts';
 
-/** What a node tells about itself when a link opens. */
+/** The details that a node sends about itself when a connection opens. */
 export type Hello = Readonly<{
   clusterId: string;
   epoch: number;
   node: NodeId;
   name: string;
-  /** Host and port of the node's own console and REST, or null when it has none. */
+  /** Address of the node's web UI and REST API, or null if it has none. */
   http: Address | null;
   boot: Boot;
-  /** Where it listens for links itself, on the address that it speaks from. */
+  /** The node's transport port, on the host it connects from. */
   link: Readonly<{ port: number }>;
-  /** It is about to leave. */
+  /** The node is about to go offline. */
   quitting: boolean;
 }>;
 
 export type { Address };
 
-/** Another node and where to try it, likeliest first. */
+/** Another node and its addresses, most likely first. */
 export type Peer = Readonly<{ id: NodeId; addresses: readonly Address[] }>;
 
-/** With what a node proves who it is; all of it DER in base64. */
+/** A node's TLS identity. All values are base64 DER. */
 export type LinkIdentity = Readonly<{
   certificate: string;
   /** PKCS8. */
   privateKey: string;
-  /** The authorities known here, oldest first, for peers that have not heard of the newest yet. */
+  /** Known CA certificates, oldest first, for peers that do not have the newest yet. */
   chain: readonly string[];
 }>;
 
 /**
- * What a refused node is told: it was removed; another computer is the same workstation; it belongs to
- * another shop or another line of this one; one of both must be updated; anything else.
+ * The reason sent to a rejected node: it was removed, it is a clone, it belongs to another shop or epoch, one
+ * side needs an update, or anything else.
  */
 export type RefusalCode = 'removed' | 'copy' | 'otherShop' | 'update' | 'refused';
 
-/** Who a peer is by its certificate; or why it is refused, in words that go on "Refused …: ". */
+/** The peer's verified ID, or a rejection whose `sentence` completes "Refused …: ". */
 export type Verdict =
   Readonly<{ ok: true; node: NodeId }> | Readonly<{ ok: false; code: RefusalCode; sentence: string }>;
 
 /**
- * Whether to speak with somebody who has proved to hold a certificate's key. Must not throw.
+ * Authorises a peer that has proved possession of its certificate's key. Must not throw.
  * @param leaf the certificate, DER
- * @param chain the authorities that it shows, DER in base64, oldest first
- * @param hello what it says of itself; null for somebody who refused this node and said no more
+ * @param chain the CA certificates it presents, base64 DER, oldest first
+ * @param hello null if the peer sent a rejection instead
  */
 export type Judge = (leaf: Uint8Array, chain: readonly string[], hello: Hello | null) => Verdict;
 
 export type LinkEvents<M> = Readonly<{
-  /** A checked message from a peer of this cluster. */
+  /** A validated message from an authenticated peer. */
   message: (from: NodeId, message: M) => void;
-  /** The first connection with this peer is open; `remoteAddress` is the host that it speaks from. */
+  /** The first connection to the peer opened. */
   up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
-  /** The last connection with this peer is closed. */
+  /** The last connection to the peer closed. */
   down: (peer: NodeId) => void;
   /**
-   * Somebody refused this node. Null: it could not prove to be of this shop, so nothing follows from what
-   * it says.
+   * A peer rejected this node. `peer` is null if the sender is unverified, in which case the rejection must
+   * not be acted on.
    */
   refused?: (peer: NodeId | null, code: RefusalCode) => void;
 }>;
 
-/** How often something was dropped, by reason; what the operator is told once per source is in the log. */
+/** Number of drops by reason. */
 export type DropCounts = Readonly<Record<string, number>>;
 
 /**
- * Messages between the nodes of one cluster: unordered across reconnects, lossy, never doubled in
- * one connection. Raft bears all of that.
+ * Carries messages between the nodes of a cluster. Messages may be lost, or reordered across reconnects, but
+ * are never duplicated within a connection. Raft tolerates all of this.
  */
 export interface Links<M> {
-  /** Starts listening and dialling; resolves with the address bound. */
+  /** Starts listening and dialling. Resolves with the bound address. */
   start(events: LinkEvents<M>): Promise<Address>;
   /**
-   * Sends if the peer is connected and its backlog is under its bound; otherwise drops and counts. What is `bulk` goes
-   * beside the rest where it can, and is in no order with it.
+   * Sends a message, or drops and counts it if the peer is disconnected or its backlog is full. `bulk`
+   * messages use a separate connection when possible and are not ordered relative to the rest.
    */
   send(to: NodeId, message: M, lane?: 'bulk'): void;
   connected(): ReadonlySet<NodeId>;
-  /** Closes what is open with that peer, at once, and tells it why. It may connect again, and is judged anew. */
+  /**
+   * Closes the peer's connections immediately and sends it the reason. If it reconnects, it is verified
+   * again.
+   */
   disconnect(peer: NodeId, code: RefusalCode): void;
   drops(): DropCounts;
-  /** Bytes that wait to be sent, by connected peer. */
+  /** Queued bytes for each connected peer. */
   backlogs(): ReadonlyMap<NodeId, number>;
   stop(): Promise<void>;
 }

@@ -1,23 +1,25 @@
-/** What members tell each other beside Raft: nothing that the log would have to remember. */
+/** Control messages that members exchange outside Raft. None of them needs to be in the log. */
 import { z } from 'zod';
 import { Address } from './roster/types.ts';
 
 const Generation = z.int().nonnegative();
 
 export const Aside = z.discriminatedUnion('type', [
-  /** I am about to quit or to sleep, so my seat should go to somebody who stays; false: I stay after all. */
+  /**
+   * The sender is about to quit or sleep, so another member should take over as voter. False cancels this.
+   */
   z.strictObject({ type: z.literal('quitting'), quitting: z.boolean() }),
-  /** The key of one of the shop's authorities (PKCS #8, base64): only ever over a link between members. */
+  /** A CA private key (PKCS #8, base64). Only ever sent between authenticated members. */
   z.strictObject({
     type: z.literal('authorityKey'),
     generation: Generation,
     key: z.string().min(1).max(1_024),
   }),
-  /** I lack that one. */
+  /** Requests a CA key that the sender lacks. */
   z.strictObject({ type: z.literal('authorityWanted'), generation: Generation }),
-  /** Whether I could connect to you where you say that you listen. */
+  /** Whether the sender could connect to the recipient's advertised address. */
   z.strictObject({ type: z.literal('dialBack'), reached: z.boolean() }),
-  /** I have a link with that member, which listens there; you may not know where it is. */
+  /** The address of a member that the sender is connected to, in case the recipient does not know it. */
   z.strictObject({ type: z.literal('introduction'), member: z.string().min(1).max(64), address: Address }),
 ]);
 export type Aside = Readonly<z.output<typeof Aside>>;

@@ -14,24 +14,24 @@ async function listening(): Promise<Address> {
   return { host: '127.0.0.1', port: bound.port };
 }
 
-describe('the way back to a workstation', () => {
-  it('is there where one of its addresses answers', async () => {
+describe("isReachable", () => {
+  it("returns true if any address accepts a connection", async () => {
     const open = await listening();
     expect(await reaches([{ host: '127.0.0.1', port: 1 }, open], OWN_PORT)).toBe(true);
   });
 
-  it('is not the way to this one itself', async () => {
+  it("ignores an address that leads back to this node", async () => {
     const own = await listening();
     expect(await reaches([own], own.port)).toBe(false);
   });
 
-  it('is not there where none answers, or there is none', async () => {
+  it("returns false if no address answers or the list is empty", async () => {
     expect(await reaches([{ host: '127.0.0.1', port: 1 }], OWN_PORT)).toBe(false);
     expect(await reaches([], OWN_PORT)).toBe(false);
   });
 
-  it('is not waited for where packets are swallowed', async () => {
-    // A network for documentation (RFC 5737): nothing there answers, or there is no way to it at all.
+  it("times out if packets are dropped", async () => {
+    // A documentation network (RFC 5737), which is either silent or unroutable.
     expect(await reaches([{ host: '192.0.2.1', port: 7100 }], OWN_PORT, 50)).toBe(false);
   });
 });

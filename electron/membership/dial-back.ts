@@ -1,6 +1,6 @@
 /**
- * Whether somebody can be reached: firewalls let a workstation connect to the others and nobody to it. A member
- * that was connected from there tries the way back, and tells.
+ * Detects firewalls that let a workstation connect out but block inbound connections. A member that receives
+ * a connection dials back and reports the result.
  */
 import { connect } from 'node:net';
 import type { Address } from '../links/types.ts';
@@ -8,8 +8,9 @@ import type { Address } from '../links/types.ts';
 const TIMEOUT_MS = 2_000;
 
 /**
- * Whether any of these takes a connection; never rejects. An empty list is nowhere to be reached.
- * @param ownPort where this workstation listens: every computer with Docker has the same address once more, and reaches itself there
+ * Whether any of the addresses accepts a connection. False for an empty list; never rejects.
+ * @param ownPort this node's port, to detect connecting to itself: Docker gives every machine the same bridge
+ * address
  */
 export async function reaches(
   addresses: readonly Address[],
@@ -29,7 +30,7 @@ function connects({ host, port }: Address, ownPort: number, timeoutMs: number): 
     };
     socket.once('connect', () => {
       const isSelf = port === ownPort && socket.localAddress === socket.remoteAddress;
-      end(() => (isSelf ? reject(new Error('this workstation itself')) : resolve(true)));
+      end(() => (isSelf ? reject(new Error('connected to itself')) : resolve(true)));
     });
     socket.once('timeout', () => end(() => reject(new Error('timed out'))));
     socket.once('error', (cause) => end(() => reject(cause)));

@@ -3,7 +3,7 @@ import { PeerBook } from './peer-book.ts';
 
 const at = (host: string, port = 7100) => ({ host, port });
 
-it('a host counts as a member’s by the log or by a link, not by what anybody can say', () => {
+it("trusts a host only from the roster or from a connection with a member", () => {
   const book = new PeerBook();
   book.replace('roster', [['b', [at('10.0.0.1')]]]);
   book.note('connected', 'b', at('10.0.0.2'));
@@ -13,8 +13,8 @@ it('a host counts as a member’s by the log or by a link, not by what anybody c
   expect([1, 2, 3, 4, 5].filter((n) => book.isMembersHost(`10.0.0.${n}`))).toEqual([1, 2]);
 });
 
-describe('where a member is dialled', () => {
-  it('is where it last connected from, then where somebody says, then where it was heard, then where it said it would be', () => {
+describe("AddressBook.peers", () => {
+  it("orders addresses by source: last connection, hint, discovery, roster", () => {
     const book = new PeerBook();
     book.replace('roster', [['b', [at('10.0.0.1'), at('10.0.0.2')]]]);
     book.replace('seen', [['b', [at('10.0.0.2'), at('10.0.0.3')]]]);
@@ -31,7 +31,7 @@ describe('where a member is dialled', () => {
     ]);
   });
 
-  it('is forgotten where its source knows it no more', () => {
+  it("drops an address that its source no longer lists", () => {
     const book = new PeerBook();
     book.replace('seen', [['b', [at('10.0.0.3')]]]);
     expect(book.peers(['b'])).toEqual([{ id: 'b', addresses: [at('10.0.0.3')] }]);
@@ -39,7 +39,7 @@ describe('where a member is dialled', () => {
     expect(book.peers(['b'])).toEqual([{ id: 'b', addresses: [] }]);
   });
 
-  it('is not where this workstation listens, for as long as it does', () => {
+  it("excludes the current addresses of this node", () => {
     const book = new PeerBook();
     const said = [at('172.17.0.1'), at('172.17.0.1', 7101)];
     book.replace('roster', [['b', said]]);
@@ -49,7 +49,7 @@ describe('where a member is dialled', () => {
     expect(book.peers(['b'])[0]?.addresses).toEqual(said);
   });
 
-  it('has a bound, whatever is heard', () => {
+  it("limits the number of addresses per peer", () => {
     const book = new PeerBook();
     book.replace('seen', [['b', Array.from({ length: 100 }, (_, n) => at('10.0.0.9', n + 1))]]);
     expect(book.peers(['b'])[0]?.addresses).toHaveLength(12);

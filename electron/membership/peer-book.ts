@@ -1,15 +1,15 @@
 /**
- * Where to dial whom: what members said through the log, what was heard on the LAN, where they last connected from,
- * and what a person or another member told. All of it only says where to try; who answers there is for TLS to say.
+ * Merges peer addresses from the roster, discovery, past connections and hints from users or other members.
+ * Addresses only say where to dial; TLS authenticates the node that answers.
  */
 import type { Address, Peer } from '../links/types.ts';
 import type { NodeId } from '../raft/types.ts';
 
-/** Addresses tried of one member at most. */
+/** Per member. */
 const MAX_TRIED = 12;
 
 export type Source = 'connected' | 'told' | 'seen' | 'roster';
-/** The freshest knowledge first. */
+/** Freshest source first. */
 const ORDER: readonly Source[] = ['connected', 'told', 'seen', 'roster'];
 
 const keyOf = ({ host, port }: Address): string => `${host} ${port}`;
@@ -21,11 +21,14 @@ export class PeerBook {
     seen: new Map(),
     roster: new Map(),
   };
-  /** What those come to, until one of them changes: links ask for everybody every second. */
+  /** Cache of merged addresses, because the transport asks for every peer once a second. */
   readonly #merged = new Map<NodeId, readonly Address[]>();
   #own: ReadonlySet<string> = new Set();
 
-  /** This workstation listens there. A member may say the same of itself (Docker's bridge), and is not to be found there. */
+  /**
+   * Sets this node's addresses, which are never dialled. A member may advertise the same one (Docker's
+   * bridge).
+   */
   own(addresses: readonly Address[]): void {
     const own = new Set(addresses.map(keyOf));
     if (own.size === this.#own.size && [...own].every((key) => this.#own.has(key))) return;
@@ -33,31 +36,34 @@ export class PeerBook {
     this.#merged.clear();
   }
 
-  /** What one source knows now, of everybody; what it knew before is forgotten. */
+  /** Replaces all addresses from one source. */
   replace(source: Source, known: Iterable<readonly [NodeId, readonly Address[]]>): void {
     this.#sources[source] = new Map(known);
     this.#merged.clear();
   }
 
-  /** What one source knows now of one member: that it connected from there, or that somebody says it is there. */
+  /** Sets one member's address from one source. */
   note(source: Source, id: NodeId, address: Address): void {
     this.#sources[source].set(id, [address]);
     this.#merged.delete(id);
   }
 
-  /** What one source knows of one member. */
+  /** Returns one member's addresses from one source. */
   by(source: Source, id: NodeId): readonly Address[] {
     return this.#sources[source].get(id) ?? [];
   }
 
-  /** Whether a member has said so through the log, or was linked with there: what is heard on the LAN, anybody can say. */
+  /**
+   * Whether a member has this host in the roster or has connected from it. Discovery does not count, since it
+   * is unauthenticated.
+   */
   isMembersHost(host: string): boolean {
     const { connected, roster } = this.#sources;
     const addressesOf = (id: NodeId) => [...(roster.get(id) ?? []), ...(connected.get(id) ?? [])];
     return [...roster.keys()].flatMap(addressesOf).some((address) => address.host === host);
   }
 
-  /** Each of these members with the addresses to try, likeliest first. */
+  /** Returns each member with its addresses, most likely first. */
   peers(ids: readonly NodeId[]): readonly Peer[] {
     return ids.map((id) => ({ id, addresses: this.#merged.get(id) ?? this.#merge(id) }));
   }

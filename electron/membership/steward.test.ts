@@ -14,7 +14,7 @@ function row(id: string): MemberRow {
   return { id, name: id, key: `key-of-${id}-0123456789`, ...rest };
 }
 
-/** A shop that A leads; everybody is there and has everything. */
+/** A shop led by A, with all members online and caught up. */
 class Shop {
   now = 1_000_000;
   readonly damaged = new Set<string>();
@@ -26,11 +26,11 @@ class Shop {
   readonly known = new Map<string, number>();
   readonly raised: number[] = [];
   presence = EMPTY_PRESENCE;
-  /** Goes up with every look that the steward takes. */
+  /** Increases with every policy evaluation. */
   asked = 0;
   readonly steward: Steward;
   #online: readonly string[];
-  /** Where it has not applied everything: how far it has come, and who belonged then. */
+  /** The applied term and roster, if the leader has not applied its whole log. */
   #past: { term: number; roster: Roster } | null = null;
 
   constructor(voters: string, learners: string) {
@@ -74,7 +74,7 @@ class Shop {
     for (const end = this.now + ms; this.now < end; this.now += 250) this.steward.tick();
   }
 
-  /** Who is to vote by the newest change. */
+  /** The voters in the latest change. */
   get voters(): string {
     return [...(this.changes.at(-1)?.voters ?? [])].sort().join('');
   }
@@ -105,8 +105,8 @@ function view(configuration: Configuration): CoreView {
   };
 }
 
-describe('The leader', () => {
-  it('swaps a silent voter for a learner that has everything', () => {
+describe("VoterManager", () => {
+  it("swaps an offline voter for a caught-up learner", () => {
     const shop = new Shop('ABC', 'DE');
     shop.goes('C');
     shop.pass(59_000);
@@ -115,7 +115,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABD');
   });
 
-  it('swaps one whose disk hangs just so', () => {
+  it("swaps a voter with a stalled disk in the same way", () => {
     const shop = new Shop('ABC', 'DE');
     shop.pass(601_000);
     shop.stalled.add('C');
@@ -125,7 +125,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABD');
   });
 
-  it('does not hold it against anybody that a disk hung for a moment', () => {
+  it("does not penalise a brief disk stall", () => {
     const shop = new Shop('ABC', 'D');
     shop.stalled.add('D');
     shop.pass(5_000);
@@ -136,7 +136,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABD');
   });
 
-  it('looks rarely once nothing has happened for a while', () => {
+  it("evaluates less often when idle", () => {
     const shop = new Shop('ABC', 'DE');
     const askedIn = (ms: number) => {
       shop.asked = 0;
@@ -148,7 +148,7 @@ describe('The leader', () => {
     expect(askedIn(20_000)).toBe(atFirst / 20);
   });
 
-  it('is as quick as ever when something happens after a long rest', () => {
+  it("reacts just as quickly after a long idle period", () => {
     const [silent, quitting] = [new Shop('ABC', 'DE'), new Shop('ABC', 'DE')];
     for (const shop of [silent, quitting]) shop.pass(601_000);
     silent.goes('C');
@@ -159,7 +159,7 @@ describe('The leader', () => {
     expect(quitting.voters).toBe('ABD');
   });
 
-  it('gives no vote to one whose disk has forgotten something, however much it seems to hold', () => {
+  it("does not promote a learner with a damaged log", () => {
     const shop = new Shop('ABC', 'DE');
     shop.damaged.add('D');
     shop.goes('C');
@@ -172,7 +172,7 @@ describe('The leader', () => {
     expect(alone.changes).toEqual([]);
   });
 
-  it('gives it one as soon as it says that it has everything back', () => {
+  it("promotes a damaged learner once it is repaired", () => {
     const shop = new Shop('ABC', 'D');
     shop.damaged.add('D');
     shop.goes('C');
@@ -182,7 +182,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABD');
   });
 
-  it('lets another lead for one that has everything back, and where that fails tries again after a pause', () => {
+  it("transfers leadership for a repaired voter, pausing between retries", () => {
     const shop = new Shop('ABC', '');
     shop.damaged.add('B');
     shop.pass(9_000);
@@ -194,14 +194,14 @@ describe('The leader', () => {
     expect(shop.handedOver).toHaveLength(2);
   });
 
-  it('about to go tries on', () => {
+  it("retries a transfer without pausing when quitting", () => {
     const shop = new Shop('ABC', '');
     shop.steward.quits('A', true);
     shop.pass(1_000);
     expect(shop.handedOver.length).toBeGreaterThan(2);
   });
 
-  it('gives the vote to whoever was there most of the time', () => {
+  it("promotes the learner with the highest presence", () => {
     const shop = new Shop('ABC', 'DE');
     const members = ['A', 'B', 'C', 'D', 'E'];
     shop.presence = sampled(EMPTY_PRESENCE, { hour: 0, online: ['E'], members });
@@ -210,7 +210,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABE');
   });
 
-  it('raises the shop to newer rules once everybody knows them, and says who does not', () => {
+  it("upgrades the rules version once all members support it, and names those that do not", () => {
     const shop = new Shop('ABC', 'D');
     shop.inForce = RULES_VERSION - 1;
     for (const id of 'BCD') shop.known.set(id, RULES_VERSION);
@@ -228,7 +228,7 @@ describe('The leader', () => {
     expect(shop.raised).toEqual([RULES_VERSION]);
   });
 
-  it('gives no vote to a workstation whose program does not know the rules in force', () => {
+  it("does not promote a learner that lacks the current rules version", () => {
     const shop = new Shop('ABC', 'DE');
     shop.known.set('D', RULES_VERSION - 1);
     shop.goes('C');
@@ -236,7 +236,7 @@ describe('The leader', () => {
     expect(shop.voters).toBe('ABE');
   });
 
-  it('has the shop remember who is there: once it knows, and every hour', () => {
+  it("samples presence after the grace period and then hourly", () => {
     const shop = new Shop('ABC', 'D');
     expect(shop.samples).toEqual(['ABCD']);
     shop.goes('D');
@@ -245,10 +245,10 @@ describe('The leader', () => {
   });
 });
 
-describe('A leader that has not applied all of its log', () => {
+describe("a leader that has not applied its whole log", () => {
   it.each([
-    ['puts nobody out who came later', 'A'],
-    ['takes nobody back who was removed later', 'ABCDX'],
+    ['does not drop members that joined later', 'A'],
+    ['does not restore members that were removed later', 'ABCDX'],
   ])('%s', (_, members) => {
     const shop = new Shop('ABC', 'D');
     shop.hasApplied(TERM - 1, members);
@@ -256,7 +256,7 @@ describe('A leader that has not applied all of its log', () => {
     expect(shop.changes).toEqual([]);
   });
 
-  it('does not raise the shop to rules that one who came later does not know', () => {
+  it("does not upgrade to a version that a later member lacks", () => {
     const shop = new Shop('A', 'B');
     shop.inForce = RULES_VERSION - 1;
     shop.known.set('B', RULES_VERSION - 1);
@@ -265,14 +265,14 @@ describe('A leader that has not applied all of its log', () => {
     expect(shop.raised).toEqual([]);
   });
 
-  it('goes on once it has come to its own term, since in a flood it may never have applied everything', () => {
+  it("proceeds once it has applied an entry of its own term, since under load it may never apply everything", () => {
     const shop = new Shop('ABC', 'D');
     shop.hasApplied(TERM, 'ABCDE');
     shop.pass(250);
     expect(shop.changes).toMatchObject([{ learners: ['D', 'E'] }]);
   });
 
-  it('still hands over when it is about to go', () => {
+  it("still transfers leadership when quitting", () => {
     const shop = new Shop('ABC', 'D');
     shop.hasApplied(TERM - 1, 'ABC');
     shop.steward.quits('A', true);

@@ -1,6 +1,6 @@
 /**
- * The leader's hand on who votes: gathers what it knows, asks the policy, and passes on what that decides. On every
- * other node it only listens, so that a new leader knows at once who has been there for how long.
+ * Manages the voter set on the leader: collects member state, runs the policy and applies its decision. On
+ * other nodes it only observes, so that a new leader already knows each member's uptime.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
@@ -15,32 +15,32 @@ import { upgradeOf } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 
 const HOUR = 3_600_000;
-/** Where nothing has happened for a while, and nothing is waited for, the policy is asked only so often. */
+/** Interval between policy evaluations while the cluster is idle and nothing is pending. */
 const QUIET_LOOK_MS = 5_000;
-/** Reasons kept for the screens. */
+/** Number of reasons kept for the UI. */
 const MAX_REASONS = 5;
 
-/** Who came and who went is told by the activities; it says nothing of who decides now. */
+/** Joins and departures appear in the activity log and do not explain the current voter set. */
 const lasts = ({ kind }: Reason) => kind !== 'admitted' && kind !== 'dismissed';
 
 export type StewardPorts = Readonly<{
   self: NodeId;
   view: () => CoreView;
   roster: () => Roster;
-  /** Of the entry that `roster` is as of. After a start a node may lead long before that is its own. */
+  /** Term of the last applied entry. After a restart a node may lead long before this is its own term. */
   appliedTerm: () => Term;
   connected: () => ReadonlySet<NodeId>;
-  /** Whether that peer said that its disk has forgotten something; it says so long before it counts as stable. */
+  /** Whether the peer reported a damaged log. The report arrives well before the peer counts as stable. */
   damaged: (peer: NodeId) => boolean;
-  /** Whether that peer says that its disk hangs: meanwhile it is of no more use than one that is off. */
+  /** Whether the peer reports a stalled disk. It is then treated as offline. */
   stalled: (peer: NodeId) => boolean;
   reconfigure: (change: MembershipChange) => void;
   handOver: (to: NodeId) => void;
-  /** The rules that the shop goes by, the newest that each peer said that it knows, and the log's age in ms. */
+  /** The cluster's rules version, the newest version that each peer supports, and the log age in ms. */
   versions: () => Readonly<{ inForce: number; known: ReadonlyMap<NodeId, number>; age: number }>;
-  /** From here on the shop goes by those. */
+  /** Upgrades the cluster's rules version. */
   raise: (to: number) => void;
-  /** Has the shop remember who is there now; it may come to nothing. */
+  /** Submits a presence sample, best effort. */
   sample: (online: readonly NodeId[]) => void;
   /** Monotonic ms. */
   now: () => number;
@@ -52,14 +52,14 @@ export class Steward {
   readonly #rules: PolicyRules;
   readonly #stability = new Map<NodeId, Stability>();
   readonly #caughtUp = new Map<NodeId, number | null>();
-  /** Apart from `#stability`: a disk that had to spin up is no lost link, and is not held against anybody afterwards. */
+  /** Separate from `#stability`, so that a disk spinning up does not count as flapping. */
   readonly #stalledSince = new Map<NodeId, number>();
   readonly #quitting = new Set<NodeId>();
   #leading: { term: number; since: number; sampledAt: number | null } | null = null;
   #handedOverAt = -Infinity;
-  /** The end of the log at the last look. */
+  /** Last log index at the previous evaluation. */
   #lastIndex: Index = Infinity;
-  /** What differs once something has happened, as of the last tick. */
+  /** Summary of the state at the last tick, compared to detect activity. */
   #outline: readonly unknown[] = [];
   #happenedAt = -Infinity;
   #lookedAt = -Infinity;
@@ -71,7 +71,7 @@ export class Steward {
     this.#rules = ports.rules ?? defaultRules;
   }
 
-  /** What was last changed, or what is waited for, and why: newest first. */
+  /** Explanations of pending and recent changes, newest first. */
   get reasons(): readonly MembershipSaid[] {
     return this.#told().map(said);
   }
@@ -79,19 +79,19 @@ export class Steward {
     return [...this.#waiting, ...this.#reasons].slice(0, MAX_REASONS);
   }
 
-  /** It says that it is about to go, or that it stays after all. */
+  /** Records that a member is about to go offline, or has cancelled that. */
   quits(id: NodeId, quitting: boolean): void {
     this.#happenedAt = this.#ports.now();
     if (quitting) this.#quitting.add(id);
     else this.#quitting.delete(id);
   }
 
-  /** It is there in another boot. */
+  /** Records that a member has restarted. */
   isBack(id: NodeId): void {
     this.quits(id, false);
   }
 
-  /** To be called a few times a second. Returns whether `reasons` changed. */
+  /** Call a few times a second. Returns whether `reasons` changed. */
   tick(): boolean {
     const { view, now, reconfigure, handOver } = this.#ports;
     if (this.#watch(now()) === 'quiet' && now() - this.#lookedAt < QUIET_LOOK_MS) return false;
@@ -121,11 +121,12 @@ export class Steward {
     return !sayTheSame(before, this.#told());
   }
 
-  /** Notes whether anything happened since the last call. */
+  /** Checks whether anything has changed since the last call. */
   #watch(now: number): 'quiet' | 'eventful' {
     const { view, roster, connected, stalled } = this.#ports;
     const { term, role, lastIndex, commit } = view();
-    // Whoever comes is told by `isBack` or `quits`, so the number shows whoever went.
+    // Arrivals are reported through `markRestarted` or `setQuitting`, so the count is enough to detect
+    // departures.
     const outline = [
       term,
       role,
@@ -137,19 +138,21 @@ export class Steward {
     ];
     if (outline.some((part, i) => part !== this.#outline[i])) this.#happenedAt = now;
     this.#outline = outline;
-    // By then a silent voter has been swapped.
+    // Long enough for an offline voter to have been swapped.
     const isOver = now - this.#happenedAt >= this.#rules.silent + 3 * this.#rules.grace;
     return isOver && this.#waiting.length === 0 ? 'quiet' : 'eventful';
   }
 
-  /** Who does not vote gets changes in batches: nobody is behind for lacking what came since the last look. */
+  /** Learners receive entries in batches, so measure lag against the log as of the previous evaluation. */
   #sinceLastLook(core: CoreView): CoreView {
     const lastIndex = Math.min(this.#lastIndex, core.lastIndex);
     this.#lastIndex = core.lastIndex;
     return { ...core, lastIndex };
   }
 
-  /** Raises the shop to newer rules once everybody who has to knows them; till then, who does not. */
+  /**
+   * Upgrades the rules version once all required members support it. Until then, reports those that do not.
+   */
   #upgrade({ role, term, configuration }: CoreView): readonly Reason[] {
     const { self, roster, appliedTerm, versions, raise } = this.#ports;
     const { inForce, known, age } = versions();
@@ -167,8 +170,8 @@ export class Steward {
   }
 
   /**
-   * While the lead is being handed over nothing is written. Whoever is about to go has little time and tries on; for
-   * anything else one that does not succeed must not be tried without a pause.
+   * A leadership transfer blocks writes, so retries need a pause. A quitting leader has little time and
+   * retries at once.
    */
   #mayTryHandOver(now: number): boolean {
     const isLeaving = this.#quitting.has(this.#ports.self);
@@ -177,7 +180,7 @@ export class Steward {
     return true;
   }
 
-  /** Whether somebody who stays could still take this node's lead or seat. */
+  /** Whether a remaining member could still take over from this node as leader or voter. */
   get canBeRelieved(): boolean {
     const { self, view, connected, stalled, roster } = this.#ports;
     const { configuration, leader } = view();
@@ -212,7 +215,7 @@ export class Steward {
     }
   }
 
-  /** Once it knows who is there, and every hour from then on. */
+  /** Samples presence after the grace period and then hourly. */
   #sample(leading: { since: number; sampledAt: number | null }, now: number): void {
     const { since, sampledAt } = leading;
     if (now - since < this.#rules.grace || (sampledAt !== null && now - sampledAt < HOUR)) return;
@@ -261,7 +264,7 @@ export class Steward {
   }
 }
 
-/** Reasons may tell for how long somebody has been away, which words round. */
+/** Compares the formatted text too, because it rounds offline durations. */
 const sayTheSame = (some: readonly Reason[], others: readonly Reason[]) =>
   isDeepStrictEqual(some, others) || isDeepStrictEqual(some.map(said), others.map(said));
 const said = (reason: Reason): MembershipSaid => memberSaid('reason', { reason });

@@ -4,21 +4,20 @@ import { applyRoster } from './roster/roster.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from './roster/types.ts';
 import { Succession } from './succession.ts';
 
-/** Members with one roster among them; keys and certificates are words that belong together. */
+/** Members that share one roster. A fake key matches a certificate if the strings are equal. */
 class Shop {
   roster: Roster;
   leader = 'a';
   readonly nodes = new Map<string, { succession: Succession; keys: Map<number, string> }>();
-  /** Those that are switched off. */
   readonly away = new Set<string>();
-  /** In the order in which it happened. */
+  /** In order of occurrence. */
   readonly happened: string[] = [];
   readonly failures: unknown[] = [];
-  /** Those that go through the log anew, with the roster that they have come to. */
+  /** Nodes that are replaying the log, with the roster they have reached. */
   readonly behind = new Map<string, Roster>();
-  /** What was submitted while nothing is committed; null: all is, at once. */
+  /** Commands held back from committing. If null, commands commit immediately. */
   uncommitted: RosterCommand[] | null = null;
-  /** Resolves when a key is written. */
+  /** Resolves when a key write completes. */
   disk = Promise.resolve();
   #created = 0;
 
@@ -70,7 +69,7 @@ class Shop {
     return { succession, keys };
   }
 
-  /** What was submitted is committed after all, in its order. */
+  /** Commits the held commands in order. */
   commit(): void {
     for (const command of this.uncommitted ?? []) this.apply(command);
     this.uncommitted = null;
@@ -94,8 +93,8 @@ class Shop {
   }
 }
 
-describe('a removal', () => {
-  it('brings a new authority, whose key the leader keeps and hands out before it is committed', async () => {
+describe("CaRotation", () => {
+  it("stores and distributes the new key before committing the rotation", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     await shop.tick('a', 'b');
@@ -108,14 +107,14 @@ describe('a removal', () => {
     expect(shop.roster.authorities).toHaveLength(2);
   });
 
-  it('brings none from a leader that is stopped before the key is made', async () => {
+  it("does nothing if stopped before the key is generated", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     await Promise.all([shop.tick('a'), shop.nodes.get('a')!.succession.stop()]);
     expect(shop.happened).toEqual([]);
   });
 
-  it('holds up the stop of a leader until the key that it is writing is on its disk', async () => {
+  it("waits for a pending key write when stopping", async () => {
     const shop = new Shop('a', 'b', 'c');
     let write = () => {};
     shop.disk = new Promise((resolve) => (write = resolve));
@@ -127,7 +126,7 @@ describe('a removal', () => {
     await stopping;
   });
 
-  it('that one was away for reaches it later: it asks, and only members are told', async () => {
+  it("sends the key on request to a member that was offline, but not to a removed one", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     shop.away.add('b');
@@ -141,7 +140,7 @@ describe('a removal', () => {
     expect(shop.newestKeyOf('c')).toBeUndefined();
   });
 
-  it('is left to a leader that has the old key', async () => {
+  it("waits for a leader that has the old key", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.nodes.get('a')!.keys.clear();
     shop.away.add('b');
@@ -155,7 +154,7 @@ describe('a removal', () => {
   });
 });
 
-it('an authority that cannot be replaced is told of once, and tried until it can', async () => {
+it("reports a failing rotation once and retries until it succeeds", async () => {
   const shop = new Shop('a', 'b', 'c');
   shop.uncommitted = [];
   shop.remove('c');
@@ -166,8 +165,8 @@ it('an authority that cannot be replaced is told of once, and tried until it can
   expect(shop.roster.authorities).toHaveLength(2);
 });
 
-describe('a key that is no key of the newest authority', () => {
-  it('is not kept, whoever sends it; the right one still is', async () => {
+describe("a key that does not match the newest CA", () => {
+  it("is ignored and does not block the correct one", async () => {
     const shop = new Shop('a', 'b', 'c');
     shop.remove('c');
     shop.away.add('b');
@@ -181,8 +180,8 @@ describe('a key that is no key of the newest authority', () => {
   });
 });
 
-describe('a member that goes through the log anew', () => {
-  it('gives the new key to nobody who belonged only before it', async () => {
+describe("a member replaying the log", () => {
+  it("does not send the new key to a member that was removed later", async () => {
     const shop = new Shop('a', 'b', 'c');
     const past = shop.roster;
     shop.remove('c');
@@ -193,7 +192,7 @@ describe('a member that goes through the log anew', () => {
     expect(shop.happened).not.toContain('a tells c authorityKey');
   });
 
-  it('and leads keeps its key when it comes by the removal again', async () => {
+  it("keeps its key when it replays the removal as leader", async () => {
     const shop = new Shop('a', 'b');
     shop.remove('b');
     const past = shop.roster;
@@ -204,7 +203,7 @@ describe('a member that goes through the log anew', () => {
   });
 });
 
-describe('an authority that is not committed in time', () => {
+describe("a rotation that does not commit in time", () => {
   async function proposed(): Promise<Shop> {
     const shop = new Shop('a', 'b', 'c', 'd');
     shop.remove('d');
@@ -213,7 +212,7 @@ describe('an authority that is not committed in time', () => {
     return shop;
   }
 
-  it('still has its key when it is committed after another try', async () => {
+  it("keeps its key if it commits after a retry", async () => {
     const shop = await proposed();
     await shop.tick('a');
     shop.commit();
@@ -221,7 +220,7 @@ describe('an authority that is not committed in time', () => {
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual(['secret 1', 'secret 1']);
   });
 
-  it('is not tried again once somebody is removed who was handed its key', async () => {
+  it("is abandoned once a recipient of its key is removed", async () => {
     const shop = await proposed();
     shop.uncommitted = null;
     shop.remove('c');
@@ -229,7 +228,7 @@ describe('an authority that is not committed in time', () => {
     expect(shop.roster.authorities.at(-1)?.certificate).toBe('secret 2');
   });
 
-  it('does not count if somebody who was handed its key is removed first', async () => {
+  it("is refused if a recipient of its key is removed before it commits", async () => {
     const shop = await proposed();
     shop.remove('c');
     shop.commit();
@@ -237,7 +236,7 @@ describe('an authority that is not committed in time', () => {
     expect(shop.roster.authorities.map(({ certificate }) => certificate)).toEqual(['secret 0', 'secret 2']);
   });
 
-  it('leaves the shop a key though another was made meanwhile', async () => {
+  it("leaves members with the right key if another was generated meanwhile", async () => {
     const shop = await proposed();
     shop.remove('c');
     await shop.tick('a');
@@ -248,7 +247,7 @@ describe('an authority that is not committed in time', () => {
     expect([shop.newestKeyOf('a'), shop.newestKeyOf('b')]).toEqual([key, key]);
   });
 
-  it('signs for no newcomer once the next leader’s is committed', async () => {
+  it("is not used for signing once the rotation of another leader commits", async () => {
     const shop = await proposed();
     const { succession } = shop.nodes.get('a')!;
     expect(succession.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
@@ -256,7 +255,7 @@ describe('an authority that is not committed in time', () => {
     expect(succession.signer()).toBeNull();
   });
 
-  it('gives way to the next leader’s, also where it was made', async () => {
+  it("is superseded by the rotation of the next leader, even on the node that proposed it", async () => {
     const shop = await proposed();
     shop.uncommitted = null;
     shop.leader = 'b';

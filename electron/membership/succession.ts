@@ -1,12 +1,12 @@
 /**
- * Keeps the shop's authority where it has to be: its key on every member's disk, and another authority in its
- * place as soon as somebody was removed who still has the old key.
+ * Keeps the CA key on every member's disk, and rotates the CA whenever a member is removed, since that member
+ * still has the old key.
  *
- * The leader makes the next one, has it on its own disk, hands it to the members that are there, and only then
- * has it committed: a key that nobody holds would be the end of letting anybody in. Whoever was away asks for it.
+ * The leader creates the new CA, stores its key, sends it to the connected members and only then commits it,
+ * because a CA whose key is lost could never admit another member. Members that were offline request the key.
  *
- * A generation does not name a key: two leaders may each make one, and the log decides. So a key counts only where the
- * roster holds its certificate.
+ * A generation does not identify a key: two leaders may each create one, and the log decides. A key is valid
+ * only if its certificate is in the roster.
  */
 import type { Aside } from './asides.ts';
 import type { AuthorityKey } from './identity/key-store.ts';
@@ -15,52 +15,55 @@ import type { Roster, RosterCommand } from './roster/types.ts';
 
 export type NewAuthority = Readonly<{ generation: number; certificate: string; privateKey: string }>;
 
-/** An authority that was made here, and after how many removals. */
+/** A CA created on this node, with the tombstone count at the time. */
 type Proposed = Readonly<{ authority: NewAuthority; tombstones: number }>;
 
-/** Keys that are remembered until the log has decided between them. */
+/** Number of keys kept until the log decides between them. */
 const MAX_CANDIDATES = 8;
 
 export type SuccessionPorts = Readonly<{
   roster: () => Roster;
   leads: () => boolean;
-  /** Whether this leader has applied an entry of its own term, and so all that earlier ones committed (Raft §8). */
+  /**
+   * Whether this leader has applied an entry of its own term, and therefore all earlier committed ones (Raft
+   * §8).
+   */
   appliedOwnTerm: () => boolean;
   /** Members that are connected now. */
   connected: () => Iterable<string>;
   tell: (to: string, aside: Aside) => void;
   submit: (command: RosterCommand) => Promise<unknown>;
-  /** The key of a generation from this node's disk; null where it is not there. */
+  /** Returns the stored key of a generation, or null. */
   keyOf: (generation: number) => string | null;
-  /** Puts it there, durably. */
+  /** Stores a key durably. */
   keep: (generation: number, privateKey: string) => Promise<void>;
-  /** Whether that private key is the one of that certificate. */
+  /** Whether the private key matches the certificate. */
   belongs: (privateKey: string, certificate: string) => boolean;
-  /** Makes the one after the newest, vouched for by it. */
+  /** Creates the next CA, signed by the newest one. */
   create: (roster: Roster) => Promise<NewAuthority>;
-  /** Told once, until a try has gone well: it is tried again with every tick. */
+  /** Called once per run of failures. Every tick retries. */
   failed: (cause: unknown) => void;
 }>;
 
 export class Succession {
   readonly #ports: SuccessionPorts;
-  /** Keys that a leader handed out, this one or another; an earlier one may still be the one that is committed. */
+  /** Keys distributed by any leader. An earlier one may still be committed. */
   #candidates: readonly string[] = [];
-  /** It may be committed long after nobody waits for that any more. */
+  /** Kept because it may commit long after its submission timed out. */
   #proposed: Proposed | null = null;
-  /** The last that were found to belong together: to find that out costs too much for every tick. */
+  /** The last pair found to match. The check is too expensive to run on every tick. */
   #checked: { certificate: string; key: string } | null = null;
   #busy = false;
   #isFailing = false;
   #stopped = false;
-  /** The last key that was put on the disk. */
+  /** The latest key write. */
   #keeping: Promise<void> = Promise.resolve();
 
   constructor(ports: SuccessionPorts) {
     this.#ports = ports;
   }
 
-  /** To be called now and then, and when the roster changed. */
+  /** Call periodically and whenever the roster changes. */
   tick(): void {
     if (this.#busy) return;
     this.#busy = true;
@@ -77,13 +80,13 @@ export class Succession {
       });
   }
 
-  /** Resolves when no key is being written, and none will be. */
+  /** Prevents further key writes and waits for a pending one. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await Promise.allSettled([this.#keeping]);
   }
 
-  /** What a member says of this. */
+  /** Handles key requests and key deliveries from peers. */
   receive(from: string, aside: Aside): void {
     const { roster, tell } = this.#ports;
     if (aside.type === 'authorityWanted') {
@@ -97,7 +100,7 @@ export class Succession {
     }
   }
 
-  /** What newcomers are let in with: the newest authority's key; null while this node lacks it. */
+  /** Returns the newest CA's key, used to admit joiners, or null if this node lacks it. */
   signer(): AuthorityKey | null {
     const generation = this.#ports.roster().authorities.at(-1)?.generation;
     if (generation === undefined) return null;
@@ -105,7 +108,9 @@ export class Succession {
     return privateKey === null ? null : { generation, privateKey };
   }
 
-  /** Whether it is on the disk now. After a stop it is not: the directory may be another member's by then. */
+  /**
+   * Returns false without writing after `stop`, because the directory may then belong to another identity.
+   */
   async #keep(generation: number, key: string): Promise<boolean> {
     if (this.#stopped) return false;
     this.#keeping = this.#ports.keep(generation, key);
@@ -117,7 +122,7 @@ export class Succession {
     if (!this.#candidates.includes(key)) this.#candidates = [...this.#candidates, key].slice(-MAX_CANDIDATES);
   }
 
-  /** Null unless this node has the key of the authority that its roster knows by that generation. */
+  /** Returns the stored key only if it matches the roster's certificate for that generation. */
   #keyOf(generation: number): string | null {
     const { roster, keyOf, belongs } = this.#ports;
     const certificate = roster().authorities.find((one) => one.generation === generation)?.certificate;
@@ -135,7 +140,7 @@ export class Succession {
     if (needsNewAuthority(roster()) && leads() && appliedOwnTerm()) await this.#succeed();
   }
 
-  /** The newest one's key: what was handed out, once the roster vouches for it; otherwise it is asked for. */
+  /** Stores the candidate key that matches the newest CA, or requests the key from peers. */
   async #takeOver(): Promise<void> {
     const { roster, belongs, connected, tell } = this.#ports;
     const newest = roster().authorities.at(-1);
@@ -149,7 +154,7 @@ export class Succession {
   async #succeed(): Promise<void> {
     const { roster, connected, tell, submit } = this.#ports;
     const signer = this.signer();
-    // Without the old key nobody vouches for the new one; whoever has it leads one day, or hands it over.
+    // The old key must sign the new CA. A member that has it will eventually send it or become leader.
     if (signer === null) return;
     const { authority, tombstones } = await this.#successor(signer.generation + 1);
     const { generation, certificate, privateKey } = authority;
@@ -162,7 +167,7 @@ export class Succession {
     await submit({ type: 'roster.succeed', generation, certificate, tombstones });
   }
 
-  /** The same with every try, unless somebody was removed since who may have been handed its key. */
+  /** Reuses the proposal across retries, unless a member that may have its key has been removed since. */
   async #successor(generation: number): Promise<Proposed> {
     const roster = this.#ports.roster();
     const tombstones = roster.tombstones.length;

@@ -1,25 +1,25 @@
 /**
- * When a shop may go by newer rules: once every workstation that votes, and every one that was there in the last
- * 14 days, runs a program that knows them. One that was away for longer stops in front of the first entry that it
- * cannot read and says *update*; that it votes no longer by then is the policy's doing.
+ * A shop upgrades its rules version once every voter, and every member seen in the last 14 days, supports it.
+ * A member that was away longer stops at the first entry it cannot read and asks to be updated. The voter
+ * policy will have demoted it by then.
  */
 import type { Configuration, NodeId } from '../raft/types.ts';
 import { PRESENCE_HOURS, presenceOf } from './roster/presence.ts';
 import type { Roster } from './roster/types.ts';
 
-/** As far back as presence reaches. */
+/** The length of the presence window. */
 const LATELY_MS = PRESENCE_HOURS * 3_600_000;
 
 export type Upgrade = Readonly<{
-  /** Of the rules that everybody knows who has to. */
+  /** Highest version that all required members support. */
   to: number;
-  /** Whose programs hold up newer rules, by name: too old, or not heard of since this node leads. */
+  /** Names of the members blocking the upgrade, because they are outdated or have not reported a version. */
   missing: readonly string[];
 }>;
 
 /**
- * Up to which rules the shop may be raised now.
- * @param known the newest rules that each peer said that it knows, as heard by this node
+ * Returns the highest rules version that the shop can upgrade to now.
+ * @param known the newest version that each peer has reported to this node
  */
 export function upgradeOf({
   self,
@@ -34,10 +34,10 @@ export function upgradeOf({
   configuration: Configuration;
   roster: Roster;
   known: ReadonlyMap<NodeId, number>;
-  /** Of the log, ms. */
+  /** Log age in ms. */
   age: number;
 }>): Upgrade {
-  // Whoever was let in lately may be in no sample yet.
+  // A recently admitted member may not be in any sample yet.
   const recent = roster.members.filter(
     ({ id, leaving, admittedAt }) =>
       leaving === null && (presenceOf(roster.presence, id) > 0 || age - admittedAt < LATELY_MS),

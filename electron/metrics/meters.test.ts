@@ -24,14 +24,14 @@ const shop: Health = {
   },
 };
 
-/** The value of a line of the text. */
+/** Returns the value of one series in the Prometheus text. */
 const valueOf = (text: string, line: string) => {
   const found = text.split('\n').find((each) => each.startsWith(`${line} `));
   return found === undefined ? undefined : Number(found.slice(line.length + 1));
 };
 
-describe('the metrics of a workstation', () => {
-  it('tell how it and its shop are', async () => {
+describe("Metrics", () => {
+  it("reports workstation and shop health", async () => {
     const text = await new Meters().text(shop);
     const expected = {
       'printraft_mode{mode="degraded"}': 1,
@@ -61,14 +61,14 @@ describe('the metrics of a workstation', () => {
     );
   });
 
-  it('forget who has left', async () => {
+  it("drops the series of removed members", async () => {
     const made = new Meters();
     await made.text(shop);
     const text = await made.text({ ...shop, members: shop.members.slice(0, 1) });
     expect(valueOf(text, 'printraft_peer_reachable{peer="B"}')).toBeUndefined();
   });
 
-  it('count what took how long, and who came to lead', async () => {
+  it("records latencies and leader changes", async () => {
     const made = new Meters();
     for (const ms of [0.7, 3, 300]) made.answered(ms);
     made.written(1.5);
@@ -85,7 +85,7 @@ describe('the metrics of a workstation', () => {
     });
   });
 
-  it('count changes that got no answer, from zero', async () => {
+  it("counts failed writes, starting at zero", async () => {
     const made = new Meters();
     made.failed('unavailable');
     expect((await made.text(NO_SHOP)).match(/^printraft_write_failures_total.*/gm)).toEqual([
@@ -94,7 +94,7 @@ describe('the metrics of a workstation', () => {
     ]);
   });
 
-  it('tell for how long the event loop was held up, to everybody who asks', async () => {
+  it("reports event loop delay without resetting it on scrape", async () => {
     const made = new Meters();
     for (const ms of [0, 0.2, 300]) made.late(ms);
     expect(made.lately().delayMs).toBeCloseTo(300, -1);
@@ -105,8 +105,8 @@ describe('the metrics of a workstation', () => {
     }
   });
 
-  it('tell the same memory as Details', async () => {
-    // It changes between two looks.
+  it("reports the same memory usage as Details", async () => {
+    // RSS changes between calls.
     const look = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(123_456_789);
     try {
       const text = await new Meters().text(NO_SHOP);

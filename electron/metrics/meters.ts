@@ -1,6 +1,6 @@
 /**
- * What this workstation measures of itself, in the form that Prometheus reads and as the Shop screen shows it. Times are
- * noted as they pass; all else is looked up when somebody asks. `docs/operations.md` says what each one means.
+ * Workstation metrics for Prometheus and the Shop screen. Latencies are recorded as they occur; gauges are
+ * read at scrape time.
  */
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '../../shared/contract/health.ts';
@@ -9,11 +9,11 @@ import { gaugesOfHealth } from './of-health.ts';
 import { gaugesOfProcess } from './of-process.ts';
 import { RecentTimes } from './recent-times.ts';
 
-/** From a write on a fast disk to one that is given up, in seconds. */
+/** In seconds, from a write on a fast disk up to the write timeout. */
 const BUCKETS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5];
 const MS = 1_000;
 
-/** How quick this workstation was in the last minute. */
+/** Latencies over the last minute. */
 export type Quickness = Health['details']['quickness'];
 
 export class Meters implements ReplicaMeters {
@@ -32,32 +32,32 @@ export class Meters implements ReplicaMeters {
     const registers = [this.#registry];
     this.#write = new Histogram({
       name: 'printraft_write_seconds',
-      help: 'From a change being asked for on this workstation to its answer: on the disks of a majority, and applied here. Without those that got none.',
+      help: 'Time from submitting a write on this workstation until it is committed and applied locally. Excludes failed writes.',
       buckets: BUCKETS,
       registers,
     });
     this.#failures = new Counter({
       name: 'printraft_write_failures_total',
-      help: 'Changes that were asked for on this workstation and got no answer: certainly not made (unavailable), or perhaps (unknown).',
+      help: 'Failed writes submitted on this workstation: not applied (unavailable) or possibly applied (unknown).',
       labelNames: ['outcome'] as const,
       registers,
     });
     for (const outcome of WRITE_FAILURES) this.#failures.inc({ outcome }, 0);
     this.#fsync = new Histogram({
       name: 'printraft_fsync_seconds',
-      help: 'One write to the log, until it is on this disk.',
+      help: 'Time to write and sync one log append.',
       buckets: BUCKETS,
       registers,
     });
     this.#delay = new Histogram({
       name: 'printraft_event_loop_delay_seconds',
-      help: 'For how long the program was kept from what was due, each time that its clock called while it takes part in its shop.',
+      help: 'Event loop delay, sampled by the Raft tick timer.',
       buckets: BUCKETS,
       registers,
     });
     this.#led = new Counter({
       name: 'printraft_leader_changes_total',
-      help: 'How often another workstation came to lead, or the same one was elected anew.',
+      help: 'Number of leader changes, including re-elections.',
       registers,
     });
     this.#gauges = [gaugesOfHealth(this.#registry), gaugesOfProcess(this.#registry)];
@@ -81,7 +81,7 @@ export class Meters implements ReplicaMeters {
     this.#led.inc();
   }
 
-  /** Told by the core's clock (`replica/ticks.ts`): one for this alone would cost a sixth of what a workstation takes at rest. */
+  /** Called from the Raft tick timer. A dedicated timer would add a sixth to idle CPU usage. */
   late(ms: number): void {
     this.#delays.add(ms);
     this.#delay.observe(ms / MS);
@@ -95,7 +95,7 @@ export class Meters implements ReplicaMeters {
     };
   }
 
-  /** All of it in Prometheus' text format (version 0.0.4). @param health as it is now */
+  /** Renders all metrics in the Prometheus text format (version 0.0.4). */
   text(health: Health): Promise<string> {
     for (const take of this.#gauges) take(health);
     return this.#registry.metrics();

@@ -1,12 +1,12 @@
-/** What a workstation knows of the shop and of its own part in it. */
+/** Gauges derived from the workstation's health report. */
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { type Health, Mode } from '../../shared/contract/health.ts';
 
 const MS = 1_000;
 
 /**
- * The reasons for a drop that `docs/operations.md` says to watch. They are told from zero on: a series that begins
- * at 1 has no `increase()`, and some of these come only once (Prometheus, "Instrumentation: Avoid missing metrics").
+ * Drop reasons worth alerting on. They are initialised to zero because a series that starts at 1 has no
+ * `increase()`, and some occur only once (Prometheus, "Instrumentation: Avoid missing metrics").
  */
 const WATCHED = [
   'backlog full',
@@ -27,7 +27,7 @@ const WATCHED = [
   'not connected',
 ];
 
-/** Registers them; call what it returns to bring them up to date. */
+/** Registers the gauges and returns a function that updates them. */
 export function gaugesOfHealth(registry: Registry): (health: Health) => void {
   const registers = [registry];
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers });
@@ -35,37 +35,37 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     new Gauge({ name, help, labelNames: [label], registers });
   const yes = (is: boolean) => (is ? 1 : 0);
 
-  const mode = labelled('printraft_mode', '1 for how the shop is; 0 for the others.', 'mode');
-  const mayFail = gauge('printraft_may_fail', 'How many more voters may fail while changes go on.');
+  const mode = labelled('printraft_mode', '1 for the current mode of the shop, otherwise 0.', 'mode');
+  const mayFail = gauge('printraft_may_fail', 'Number of further voter failures the shop can tolerate.');
   const stale = gauge(
     'printraft_stale_seconds',
-    'Since when this workstation knows no leader, or is far behind it; 0 while it keeps up.',
+    'Time spent without a leader or far behind it; 0 while up to date.',
   );
-  const leads = gauge('printraft_leader', '1 where this workstation leads.');
-  const term = gauge('printraft_term', 'The term (Raft §5.1); it grows with every election.');
-  const commit = gauge('printraft_commit_index', 'The newest entry that is known to be committed.');
-  const applied = gauge('printraft_applied_index', 'The newest entry that is applied here.');
-  const last = gauge('printraft_last_index', 'The newest entry of the log here.');
-  const snapshot = gauge('printraft_snapshot_index', 'The newest entry in the newest snapshot here.');
+  const leads = gauge('printraft_leader', '1 if this workstation is the leader.');
+  const term = gauge('printraft_term', 'Current term (Raft §5.1).');
+  const commit = gauge('printraft_commit_index', 'Highest index known to be committed.');
+  const applied = gauge('printraft_applied_index', 'Highest index applied locally.');
+  const last = gauge('printraft_last_index', 'Last index of the local log.');
+  const snapshot = gauge('printraft_snapshot_index', 'Last index covered by the latest local snapshot.');
   const ownLag = gauge(
     'printraft_lag_entries',
-    'Entries that this workstation has yet to apply, also those that have not come yet.',
+    'Entries this workstation has yet to apply, including those not yet received.',
   );
-  const reachable = labelled('printraft_peer_reachable', '1 where a link with it is open.', 'peer');
+  const reachable = labelled('printraft_peer_reachable', '1 if the peer is connected.', 'peer');
   const lag = labelled(
     'printraft_peer_lag_entries',
-    'Entries that it has yet to apply, as last heard.',
+    'Entries the peer has yet to apply, as last reported.',
     'peer',
   );
   const waiting = labelled(
     'printraft_queue_depth',
-    'What waits on this workstation, by where it does.',
+    'Items waiting in each local queue.',
     'queue',
   );
-  const backlog = labelled('printraft_peer_backlog_bytes', 'What waits to be sent to it.', 'peer');
+  const backlog = labelled('printraft_peer_backlog_bytes', 'Bytes queued for the peer.', 'peer');
   const dropped = new Counter({
     name: 'printraft_dropped_total',
-    help: 'What was dropped or refused, by reason.',
+    help: 'Messages and connections dropped, by reason.',
     labelNames: ['reason'] as const,
     registers,
   });
@@ -81,7 +81,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
     last.set(details.lastIndex);
     snapshot.set(details.snapshotIndex);
     ownLag.set(members.find(({ self }) => self)?.lag ?? 0);
-    // Whoever has left the shop is not told of any more.
+    // Drop the series of removed members.
     for (const each of [reachable, lag, backlog]) each.reset();
     for (const { name, self, reachable: is, lag: behind } of members) {
       if (self) continue;
@@ -93,7 +93,7 @@ export function gaugesOfHealth(registry: Registry): (health: Health) => void {
       backlog.set({ peer }, bytes);
     }
     for (const [queue, depth] of Object.entries(details.waiting)) waiting.set({ queue }, depth);
-    // Counted elsewhere.
+    // The totals are kept elsewhere; this counter only mirrors them.
     dropped.reset();
     for (const reason of WATCHED) dropped.inc({ reason }, 0);
     for (const [reason, count] of Object.entries(details.drops)) dropped.inc({ reason }, count);

@@ -1,28 +1,28 @@
-/** What the program takes of its computer. */
+/** Gauges for the resource usage of the process. */
 import { readdirSync } from 'node:fs';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
 const MICROSECONDS = 1e6;
 
-/** Memory that the program holds now, as `/metrics` and Details both tell it. */
+/** Resident set size, as reported by both `/metrics` and Details. */
 export const residentBytes = (): number => process.memoryUsage.rss();
 
-/** Registers them; call what it returns to bring them up to date. */
+/** Registers the gauges and returns a function that updates them. */
 export function gaugesOfProcess(registry: Registry): () => void {
   const gauge = (name: string, help: string) => new Gauge({ name, help, registers: [registry] });
-  const resident = gauge('process_resident_memory_bytes', 'Memory that the program holds.');
-  const heap = gauge('nodejs_heap_size_used_bytes', 'Memory that its own records and objects take.');
-  const outside = gauge('nodejs_external_memory_bytes', 'Memory of buffers beside the heap.');
+  const resident = gauge('process_resident_memory_bytes', 'Resident memory size in bytes.');
+  const heap = gauge('nodejs_heap_size_used_bytes', 'Used heap size in bytes.');
+  const outside = gauge('nodejs_external_memory_bytes', 'Off-heap memory size in bytes.');
   const processor = new Counter({
     name: 'process_cpu_seconds_total',
-    help: 'Processor time that it has used.',
+    help: 'Total user and system CPU time in seconds.',
     registers: [registry],
   });
-  const handles = gauge('nodejs_active_resources', 'Sockets, timers and files that are open or under way.');
-  // Only Linux tells without asking another program.
+  const handles = gauge('nodejs_active_resources', 'Number of active sockets, timers and file requests.');
+  // Other platforms would need a child process for this.
   const files =
-    process.platform === 'linux' ? gauge('process_open_fds', 'Files and sockets that are open.') : null;
-  const started = gauge('process_start_time_seconds', 'When it was started, in seconds since 1970.');
+    process.platform === 'linux' ? gauge('process_open_fds', 'Number of open file descriptors.') : null;
+  const started = gauge('process_start_time_seconds', 'Process start time in seconds since the Unix epoch.');
   started.set(Math.round(performance.timeOrigin / 1_000));
   return () => {
     const { heapUsed, external } = process.memoryUsage();

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { RecentTimes } from './recent-times.ts';
 
-describe('what took how long lately', () => {
-  it('is nothing before anything was', () => {
+describe("LatencyWindow", () => {
+  it("returns null without samples", () => {
     expect(new RecentTimes().lately()).toBeNull();
   });
 
-  it('is told by the median and the worst, in tenths', () => {
+  it("reports the median and maximum, rounded to 0.1 ms", () => {
     let now = 0;
     const times = new RecentTimes(() => now);
     for (const ms of [9, 1.26, 3]) times.add(ms);
@@ -16,7 +16,7 @@ describe('what took how long lately', () => {
     expect(times.lately()).toEqual({ medianMs: 1.3, worstMs: 9 });
   });
 
-  it('is of the last minute', () => {
+  it("covers only the last minute", () => {
     let now = 0;
     const times = new RecentTimes(() => now);
     times.add(500);
@@ -29,11 +29,11 @@ describe('what took how long lately', () => {
     expect(times.lately()).toBeNull();
   });
 
-  it('takes no more room, however much there is', () => {
+  it("keeps a bounded number of samples", () => {
     const times = new RecentTimes(() => 0);
     times.add(1_000_000);
     for (let n = 0; n < 5_000; n += 1) times.add(n);
-    // The worst of the minute stays the worst, though by far not the newest.
+    // The maximum outlives its evicted sample.
     expect(times.lately()).toEqual({ medianMs: 4_743, worstMs: 1_000_000 });
   });
 });

@@ -1,11 +1,10 @@
-/** How long something took lately. */
+/** Median and maximum latency over a sliding window. */
 import type { Times } from '../../shared/contract/health.ts';
 
-/** What is older is not lately any more. */
 const LATELY_MS = 60_000;
-/** So many of the newest tell the median. */
+/** Number of recent samples used for the median. */
 const MOST = 512;
-/** The worst is kept of each of these. */
+/** One maximum is kept per bucket of this length. */
 const STEP_MS = 1_000;
 
 type Time = Readonly<{ at: number; ms: number }>;
@@ -13,9 +12,9 @@ type Time = Readonly<{ at: number; ms: number }>;
 export class RecentTimes {
   readonly #now: () => number;
   #times: Time[] = [];
-  /** The worst of each second; the oldest first. */
+  /** Maximum of each second, oldest first. */
   #worst: Time[] = [];
-  /** Holds for a second: whoever asks with every change should not have it sorted anew. */
+  /** Cached for a second so that frequent callers do not re-sort the samples. */
   #told: Readonly<{ at: number; times: Times }> | null = null;
 
   /** @param now monotonic ms */
@@ -26,7 +25,7 @@ export class RecentTimes {
   add(ms: number): void {
     const at = this.#now();
     this.#times.push({ at, ms });
-    // Twice the room, so that most of the time nothing has to be moved.
+    // Trimming at twice the limit amortises the copy.
     if (this.#times.length >= 2 * MOST) this.#times = this.#times.slice(-MOST);
     const last = this.#worst.at(-1);
     if (last === undefined || at - last.at >= STEP_MS) {
@@ -36,8 +35,8 @@ export class RecentTimes {
   }
 
   /**
-   * The median of the newest 512 of the last minute, and the worst of that minute, in tenths of a millisecond; null:
-   * there were none. May be as it was a second ago.
+   * Returns the last minute's maximum and the median of its latest 512 samples, rounded to 0.1 ms, or null if
+   * there are none. May be up to a second stale.
    */
   lately(): Times {
     const now = this.#now();

@@ -1,4 +1,4 @@
-/** Leader: adding to the log, and knowing everybody whom it then concerns (Raft §5.3, §6). */
+/** Leader: appends entries and tracks the peers they must be replicated to (Raft §5.3, §6). */
 import { peersOf } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
@@ -9,8 +9,7 @@ import { appendToLog, type Leading, type Server } from './server.ts';
 import type { Entry, Index, Payload } from './types.ts';
 
 /**
- * Appends and sends at once: the followers' disks work beside this one's (dissertation §10.2.1).
- *
+ * Appends and replicates immediately, so that leader and followers write in parallel (dissertation §10.2.1).
  * @returns the log's last index
  */
 export function append(server: Server, payloads: readonly Payload[]): Index {
@@ -21,14 +20,14 @@ export function append(server: Server, payloads: readonly Payload[]): Index {
   appendToLog(server, entries);
   if (payloads.some(({ kind }) => kind === 'configuration')) {
     meetPeers(server, leading);
-    // It may need fewer now: those that it waited for may be asked nothing any more.
+    // The quorum may have shrunk, and pending reads may be waiting for peers that no longer get heartbeats.
     confirmReads(server);
   }
   replicate(server, leading);
   return log.lastIndex;
 }
 
-/** Everybody in a configuration that is, or may yet be, in force has progress from now on. */
+/** Tracks progress for every peer in a configuration that is active or could become active. */
 export function meetPeers(server: Server, leading: Leading): void {
   const { configurations, commit, id, log } = server;
   for (const configuration of configurations.inPlay(commit))

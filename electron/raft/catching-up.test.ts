@@ -1,4 +1,3 @@
-/** What a leader keeps of its log for a follower that is catching up. */
 import { describe, expect, it } from 'vitest';
 import { Lone, type LoneOptions } from './testing/lone.ts';
 
@@ -6,7 +5,7 @@ const configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
 const [TERM, LAST, FAR] = [2, 21, 5];
 const snapshot = { index: LAST, term: TERM, configuration };
 
-/** b has everything; c is at `FAR`, some 1,100 bytes behind. */
+/** b is up to date; c is at `LAGGING_MATCH`, about 1,100 bytes behind. */
 function leader(options: LoneOptions = {}): Lone {
   const lone = new Lone({ terms: Array<number>(LAST - 1).fill(1), ...options }).lead();
   lone.sync();
@@ -27,37 +26,37 @@ function pass(lone: Lone, ticks: number, heard: readonly string[]): void {
   }
 }
 
-describe('a snapshot leaves in memory', () => {
-  it('what a follower still lacks, though it answers late', () => {
+describe("log retention after a snapshot", () => {
+  it("keeps the entries a slow follower still needs", () => {
     const lone = leader();
     pass(lone, 30, ['b']);
     expect(keptBehind(lone)).toBe(LAST - FAR);
   });
 
-  it('no more than usual where that is too much: a part would be of no use', () => {
+  it("keeps only the usual tail if the follower needs more than the limit", () => {
     expect(keptBehind(leader({ catchUpBytes: 1_000, keepBehindSnapshot: 2 }))).toBe(2);
   });
 
-  it('nothing for one that has fallen silent', () => {
+  it("keeps nothing for an unresponsive follower", () => {
     const lone = leader();
     pass(lone, 100, ['b']);
     expect(keptBehind(lone)).toBe(0);
   });
 
-  it('nothing for one whose connection has closed', () => {
+  it("keeps nothing for a disconnected follower", () => {
     const lone = leader();
     lone.step({ type: 'disconnected', peer: 'c' });
     expect(keptBehind(lone)).toBe(0);
   });
 
-  it('nothing for one that has too much to apply as it is', () => {
+  it("keeps nothing for a follower with an apply backlog", () => {
     const lone = leader();
     lone.receive('c', { type: 'heartbeatReply', term: TERM, round: 0, behind: true });
     expect(keptBehind(lone)).toBe(0);
   });
 });
 
-describe('a chunk without an answer', () => {
+describe("an unacknowledged snapshot chunk", () => {
   function sending() {
     const lone = leader({ catchUpBytes: 0 });
     lone.step({ type: 'disconnected', peer: 'c' });
@@ -74,11 +73,11 @@ describe('a chunk without an answer', () => {
     return { ticksToNext, answer };
   }
 
-  it('is sent again after twice as long each time, up to a limit', () => {
+  it("is resent with capped exponential backoff", () => {
     expect(Array.from({ length: 6 }, sending().ticksToNext)).toEqual([8, 16, 32, 64, 128, 128]);
   });
 
-  it('has the next ones waited for longer, until one is answered that was sent once', () => {
+  it("keeps the backoff until a chunk is acknowledged on its first attempt", () => {
     const { ticksToNext, answer } = sending();
     ticksToNext();
     answer(100);

@@ -1,20 +1,24 @@
 /**
- * Leader: what compaction spares for a follower that is catching up (dissertation §5.1 leaves that open). Behind a slow line
- * it would else never do so while writes go on: each snapshot would be replaced before it has arrived, or the entries
- * that follow it dropped before they are sent. So the driver puts off the next snapshot while one is being sent, and entries
- * stay that such a follower lacks; either up to `catchUpBytes`.
+ * Leader: limits compaction while a follower catches up (dissertation §5.1 leaves this open). Otherwise a
+ * follower on a slow link could never catch up under load: each snapshot would be replaced before it arrived,
+ * or the entries after it dropped before they were sent. The driver therefore postpones the next snapshot
+ * while one is being sent, and the log retains the entries the follower needs. Both are bounded by
+ * `catchUpBytes`.
  */
 import type { PeerProgress } from './progress.ts';
 import type { Server } from './server.ts';
 import type { Index } from './types.ts';
 
-/** Nothing is spared for who has been silent for so many election timeouts. On a full line answers are seconds apart. */
+/**
+ * Nothing is retained for a peer silent for this many election timeouts. On a saturated link, replies are
+ * seconds apart.
+ */
 const SILENT_TIMEOUTS = 10;
 
-/** Whether the newest snapshot is on its way to somebody who answers. */
+/** Whether the latest snapshot is being sent to a responsive peer. */
 export const isSendingSnapshot = (server: Server): boolean => answering(server, 'snapshot').length > 0;
 
-/** Up to which index the log may leave memory, now that a snapshot covers it up to `covered`. */
+/** Highest index that can be dropped from memory, given a snapshot up to `covered`. */
 export function dispensable(server: Server, covered: Index): Index {
   const { log, options } = server;
   const usual = log.backFrom(covered, {
@@ -22,7 +26,7 @@ export function dispensable(server: Server, covered: Index): Index {
     bytes: options.keepBehindSnapshotBytes,
   });
   const matches = answering(server, 'replicate')
-    // Who cannot apply what it has is better off with a snapshot.
+    // A follower with an apply backlog is better served by a snapshot.
     .filter(({ behind, match }) => !behind && match >= log.baseIndex)
     .map(({ match }) => match);
   const entries = covered - Math.min(covered, ...matches);

@@ -1,11 +1,10 @@
-/** When an entry is committed, and when it is not. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { entries, Lone } from './testing/lone.ts';
 
-describe("the leader's rule of commitment", () => {
-  it('does not commit an entry of an earlier term by counting, only with one of its own (edge case 1, Raft fig. 8)', () => {
-    // Elected in term 4 with an entry of term 2 that nobody else is known to hold.
+describe("leader commit rule", () => {
+  it("commits entries of earlier terms only through an entry of the current term (Raft fig. 8)", () => {
+    // Elected in term 4 with an entry from term 2 that no peer is known to have.
     const lone = new Lone({ voters: ['a', 'b', 'c', 'd', 'e'], terms: [1, 2], term: 3 });
     lone.ticks(20);
     for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 4, granted: true });
@@ -21,8 +20,8 @@ describe("the leader's rule of commitment", () => {
     expect(lone.view.commit).toBe(3);
   });
 
-  it('lets figure 8 happen: a majority held it without its being committed, and it is replaced (edge case 1)', () => {
-    // One entry a message, so that the one of the earlier term can arrive alone.
+  it("can overwrite an uncommitted entry stored on a majority (Raft fig. 8)", () => {
+    // One entry per message, so that the entry from the earlier term can arrive alone.
     const cluster = new Cluster({ size: 5, maxAppendBytes: 1 });
     const { network, nodes } = cluster;
     const [s1, s3, s5] = [cluster.node('n1'), cluster.node('n3'), cluster.node('n5')];
@@ -32,7 +31,7 @@ describe("the leader's rule of commitment", () => {
       const others = nodes.map(({ id }) => id).filter((id) => !ids.includes(id));
       network.partition(ids, ...others.map((id) => [id]));
     };
-    /** One message, or one round of syncs, or one tick of this node, at a time. */
+    /** Advances by one message, one round of syncs or one tick of this node at a time. */
     const goOn = (id: string, done: () => boolean) => {
       for (let i = 0; i < 500 && !done(); i++) {
         if (network.underWay.length > 0) cluster.deliver();
@@ -70,7 +69,7 @@ describe("the leader's rule of commitment", () => {
     expect(cluster.clients.appliedAt.has(command!)).toBe(false);
   });
 
-  it('does not count its own disk before it has synced (edge case 4)', () => {
+  it("does not count the leader until its disk has synced", () => {
     const lone = new Lone().lead();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
     expect(lone.view.commit).toBe(0);
@@ -78,14 +77,14 @@ describe("the leader's rule of commitment", () => {
     expect(lone.view.commit).toBe(1);
   });
 
-  it('commits without its own disk where a majority of the others has synced (dissertation §10.2.1)', () => {
+  it("commits before the leader has synced if the followers form a majority (dissertation §10.2.1)", () => {
     const lone = new Lone().lead();
     for (const from of ['b', 'c'])
       lone.receive(from, { type: 'appendReply', term: lone.view.term, match: 1 });
     expect(lone.view).toMatchObject({ commit: 1, stable: 0 });
   });
 
-  it('on a node alone, commits once its own disk has synced and not before (edge case 4)', () => {
+  it("commits on a single node only after the sync", () => {
     const cluster = new Cluster({ size: 1 });
     cluster.tick(...Array.from({ length: 40 }, () => 'n1'));
     const node = cluster.node('n1');
@@ -102,7 +101,7 @@ describe("the leader's rule of commitment", () => {
     expect(node.machine.commands.map(({ data }) => data)).toEqual([command]);
   });
 
-  it('goes on being true where a connection closes: what was counted stays committed', () => {
+  it("keeps the commit index when a peer disconnects", () => {
     const lone = new Lone().lead();
     lone.sync();
     const { term } = lone.view;
@@ -116,14 +115,14 @@ describe("the leader's rule of commitment", () => {
   });
 });
 
-describe("a follower's commit index", () => {
-  it('never moves past what an append has matched, whatever lies behind it here (edge case 7)', () => {
+describe("follower commit index", () => {
+  it("never advances past the last index an append matched", () => {
     const lone = new Lone({ terms: [1, 1, 1, 1, 1] });
     lone.receive('b', { type: 'append', term: 2, prevIndex: 2, prevTerm: 1, entries: [], commit: 5 });
     expect(lone.view).toMatchObject({ commit: 2, lastIndex: 5 });
   });
 
-  it('is told by heartbeats no more than was acknowledged to this leader (edge case 7)', () => {
+  it("is capped at the match index in heartbeats", () => {
     const lone = new Lone({ terms: [1, 1, 1] }).lead();
     lone.sync();
     for (const from of ['b', 'c'])
@@ -138,13 +137,13 @@ describe("a follower's commit index", () => {
     ]);
   });
 
-  it('ignores a heartbeat that speaks of more than this disk has, without harm (edge case 21)', () => {
+  it("ignores a heartbeat that commits beyond the end of the log", () => {
     const lone = new Lone({ terms: [] });
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 500, round: 1 });
     expect(lone.view).toMatchObject({ commit: 0, leader: 'b' });
   });
 
-  it('never goes back on a late append, and keeps what is committed', () => {
+  it("never decreases on a stale append, and committed entries are kept", () => {
     const lone = new Lone({ terms: [1, 1, 1] });
     const append = { type: 'append', term: 2, prevIndex: 3, prevTerm: 1 } as const;
     lone.receive('b', { ...append, entries: entries(4, 2), commit: 4 });

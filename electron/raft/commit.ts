@@ -1,11 +1,11 @@
-/** When an entry is committed, and what follows from it (Raft §5.3, §5.4). */
+/** Committing and applying entries (Raft §5.3, §5.4). */
 import { quorumIndex } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { entryBytes } from './log.ts';
 import { configuration, say, type Server } from './server.ts';
 import type { Index } from './types.ts';
 
-/** Raises the commit index and hands what is new to the state machine. */
+/** Advances the commit index and passes the newly committed entries to the state machine. */
 export function advanceCommit(server: Server, to: Index): void {
   if (to <= server.commit) return;
   invariant(to <= server.log.lastIndex, `commit ${to} lies beyond the log's end ${server.log.lastIndex}`);
@@ -25,11 +25,10 @@ export function applyCommitted(server: Server): void {
 }
 
 /**
- * The leader's rule: an entry of its own term is committed once a majority has it on disk, its own
- * disk included, and all before it with it. Entries of earlier terms are never committed by counting
- * (Raft §5.4.2, fig. 8).
- *
- * @returns whether the commit index moved
+ * Commits an entry of the current term, and all before it, once a majority has it on disk. The leader counts
+ * only after its own sync. Entries of earlier terms are never committed by counting replicas (Raft §5.4.2,
+ * fig. 8).
+ * @returns whether the commit index advanced
  */
 export function commitByCounting(server: Server): boolean {
   const { leading } = server;

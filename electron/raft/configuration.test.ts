@@ -1,4 +1,3 @@
-/** Who takes part, whose word counts, and what was in force where the log ends now. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
@@ -22,8 +21,8 @@ const anyConfiguration = fc
 const majorityOf = (half: readonly NodeId[], agree: ReadonlySet<NodeId>) =>
   2 * half.filter((id) => agree.has(id)).length > half.length;
 
-describe('a majority', () => {
-  it('is one of each half: neither alone is enough (Raft §6)', () => {
+describe("quorum", () => {
+  it("requires a majority of both halves of a joint configuration (Raft §6)", () => {
     const agree = (...agreeing: NodeId[]) => isQuorum(joint, (id) => agreeing.includes(id));
     expect(agree('a', 'd')).toBe(false);
     expect(agree('a', 'b')).toBe(false);
@@ -32,16 +31,16 @@ describe('a majority', () => {
     expect(agree('b', 'c', 'd', 'e')).toBe(true);
   });
 
-  it('never counts learners, nor anybody twice', () => {
+  it("counts each voter once and ignores learners", () => {
     const plain = { voters: ['a', 'b', 'c'], outgoing: [], learners: ['l', 'm', 'n'] };
     expect(isQuorum(plain, (id) => id !== 'b' && id !== 'c')).toBe(false);
   });
 
-  it('of nobody is none', () => {
+  it("is impossible without voters", () => {
     expect(isQuorum({ voters: [], outgoing: [], learners: ['a'] }, () => true)).toBe(false);
   });
 
-  it('overlaps with every other one, in each half', () => {
+  it("intersects every other quorum", () => {
     const subset = fc.uniqueArray(fc.constantFrom(...NODES));
     fc.assert(
       fc.property(anyConfiguration, subset, subset, (configuration, one, other) => {
@@ -57,7 +56,7 @@ describe('a majority', () => {
     );
   });
 
-  it('holds exactly up to the quorum index', () => {
+  it("exists up to the quorum index and no further", () => {
     fc.assert(
       fc.property(anyConfiguration, fc.array(fc.nat(9), { minLength: 8, maxLength: 8 }), (known, matches) => {
         const held = (id: NodeId) => matches[NODES.indexOf(id)] ?? 0;
@@ -70,7 +69,7 @@ describe('a majority', () => {
 });
 
 describe('members', () => {
-  it('are those of either half and the learners, each once', () => {
+  it("include both halves and the learners, without duplicates", () => {
     expect(votersOf(joint)).toEqual(['a', 'd', 'e', 'b', 'c']);
     expect(peersOf(joint, 'd')).toEqual(['a', 'e', 'b', 'c', 'l']);
     expect(['a', 'b', 'e', 'l', 'x'].map((id) => isVoter(joint, id))).toEqual([
@@ -89,7 +88,7 @@ describe('members', () => {
     ]);
   });
 
-  it('one is the sole voter only where nobody votes besides it, in either half', () => {
+  it("isSoleVoter requires that neither half has another voter", () => {
     const sole = (voters: NodeId[], outgoing: NodeId[] = []) =>
       isSoleVoter({ voters, outgoing, learners: ['l'] }, 'a');
     expect(sole(['a'])).toBe(true);
@@ -100,7 +99,7 @@ describe('members', () => {
   });
 });
 
-describe('along the log', () => {
+describe("ConfigurationHistory", () => {
   const of = (...voters: NodeId[]): Configuration => ({ voters, outgoing: [], learners: [] });
   const entry = (index: number, configuration: Configuration): Entry => ({
     index,
@@ -113,7 +112,7 @@ describe('along the log', () => {
     return configurations;
   };
 
-  it('the newest is in force, committed or not; truncated, it is the one before (edge case 17)', () => {
+  it("uses the latest configuration, committed or not, and rolls back on truncation", () => {
     const configurations = known();
     expect(configurations.newest).toEqual({ index: 5, configuration: of('c'), data: 'at 5' });
     configurations.truncatedFrom(5);
@@ -122,21 +121,21 @@ describe('along the log', () => {
     expect(configurations.newest).toMatchObject({ index: 0, configuration: of('a') });
   });
 
-  it('a snapshot that covers an entry keeps what it said, and forgets what was before (edge case 17)', () => {
+  it("keeps the configuration at the snapshot index on compaction", () => {
     const configurations = known();
     configurations.compacted({ index: 4, term: 1, configuration: of('b') });
     configurations.truncatedFrom(5);
     expect(configurations.newest).toMatchObject({ index: 2, configuration: of('b') });
   });
 
-  it('a log that becomes a snapshot has what the snapshot says (edge case 17)', () => {
+  it("adopts the configuration of an installed snapshot", () => {
     const configurations = known();
     configurations.reset({ index: 9, term: 2, configuration: of('d') });
     expect(configurations.newest).toMatchObject({ index: 9, configuration: of('d') });
     expect(configurations.inPlay(9)).toEqual([of('d')]);
   });
 
-  it('what may yet be in force is the one at the commit index and all after it', () => {
+  it("lists the configuration at the commit index and all later ones", () => {
     expect(known().inPlay(1)).toEqual([of('a'), of('b'), of('c')]);
     expect(known().inPlay(2)).toEqual([of('b'), of('c')]);
     expect(known().inPlay(4)).toEqual([of('b'), of('c')]);

@@ -1,11 +1,11 @@
 /**
- * Who takes part (Raft §6): the newest configuration in the log is in force from the moment it is
- * appended, committed or not, and no longer once it is truncated. In a joint one every majority is two:
- * of the voters to come, and of those of before.
+ * Cluster configurations (Raft §6). The latest configuration in the log takes effect when appended, committed
+ * or not, and is rolled back if truncated. A joint configuration needs majorities of both the incoming and
+ * the outgoing voters.
  */
 import type { Configuration, Entry, Index, NodeId, SnapshotMeta } from './types.ts';
 
-/** In either half. */
+/** Checks both halves of a joint configuration. */
 export function isVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || outgoing.includes(id);
 }
@@ -18,24 +18,23 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** Whether nobody but this one votes. */
 export function isSoleVoter({ voters, outgoing }: Configuration, id: NodeId): boolean {
   return areAll(voters, id) && (outgoing.length === 0 || areAll(outgoing, id));
 }
 
-/** All voters, each once. */
+/** Voters of both halves, without duplicates. */
 export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : [...new Set([...voters, ...outgoing])];
 }
 
-/** Everybody else who holds the log, each once: voters first. */
+/** All other members, voters first, without duplicates. */
 export function peersOf(configuration: Configuration, id: NodeId): readonly NodeId[] {
   const members = new Set([...votersOf(configuration), ...configuration.learners]);
   members.delete(id);
   return [...members];
 }
 
-/** Whether the voters for which `agrees` holds are a majority of each half. Learners are never asked. */
+/** Whether the voters satisfying `agrees` form a majority of each half. Learners are ignored. */
 export function isQuorum({ voters, outgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
   return isMajority(voters, agrees) && (outgoing.length === 0 || isMajority(outgoing, agrees));
 }
@@ -46,7 +45,7 @@ export function quorumIndex({ voters, outgoing }: Configuration, held: (id: Node
   return outgoing.length === 0 ? index : Math.min(index, majorityIndex(outgoing, held));
 }
 
-/** Whether both name the same voters and the same outgoing ones, in whatever order. */
+/** Whether both lists contain the same ids, in any order. */
 export function sameIds(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((id) => b.includes(id));
 }
@@ -62,10 +61,10 @@ function majorityIndex(voters: readonly NodeId[], held: (id: NodeId) => Index): 
   return descending[Math.floor(voters.length / 2)] ?? 0;
 }
 
-/** A configuration and where it came from: its entry, or the snapshot that ends at `index`. */
+/** A configuration with the index of the entry or snapshot it came from. */
 export type KnownConfiguration = Readonly<{ index: Index; configuration: Configuration; data: string }>;
 
-/** The configurations along the log, so that truncation finds the one before. */
+/** Tracks the configurations in the log so that truncation can restore the previous one. */
 export class Configurations {
   readonly #fallback: KnownConfiguration;
   #known: KnownConfiguration[] = [];
@@ -75,12 +74,14 @@ export class Configurations {
     if (snapshot !== null) this.reset(snapshot);
   }
 
-  /** The one in force. */
+  /** The active configuration. */
   get newest(): KnownConfiguration {
     return this.#known.at(-1) ?? this.#fallback;
   }
 
-  /** The one in force at the commit index, and those after it, of which any may yet be truncated. */
+  /**
+   * The configuration at the commit index, followed by the uncommitted ones, which may still be truncated.
+   */
   inPlay(commit: Index): readonly Configuration[] {
     const settled = this.#known.findLastIndex(({ index }) => index <= commit);
     const known = settled === -1 ? [this.#fallback, ...this.#known] : this.#known.slice(settled);
@@ -98,13 +99,13 @@ export class Configurations {
     this.#known = this.#known.filter((known) => known.index < index);
   }
 
-  /** Forgets what can no longer come into force again: all before the one at the snapshot's index. */
+  /** Drops configurations older than the one at the snapshot index; they can never become active again. */
   compacted({ index }: SnapshotMeta): void {
     const inForce = this.#known.findLastIndex((known) => known.index <= index);
     this.#known.splice(0, Math.max(0, inForce));
   }
 
-  /** The log became this snapshot. */
+  /** Call when a snapshot replaces the log. */
   reset({ index, configuration }: SnapshotMeta): void {
     this.#known = [{ index, configuration, data: '' }];
   }

@@ -1,6 +1,6 @@
 /**
- * The consensus core: Raft as a pure function from inputs to effects. No clock, no I/O, and no
- * randomness but what is handed in. The rules are in the modules beside this one; here they meet.
+ * The consensus core: Raft as a pure function from inputs to effects, with no clock, no I/O and only injected
+ * randomness. This module dispatches inputs to the rules in its sibling modules.
  */
 import { isSendingSnapshot } from './catching-up.ts';
 import { applyCommitted } from './commit.ts';
@@ -48,10 +48,9 @@ import type { Core, CoreOptions, Effect, Input, Message, MessageOf, NodeId } fro
 export { InvariantError } from './invariant.ts';
 
 /**
- * A server at the state that its storage found.
- *
- * @throws InvariantError if that state contradicts itself. `step` throws it too, where going on could
- *   lose data: the driver broke the contract, or the core is wrong. No message makes it throw.
+ * Creates a core from the state restored by storage.
+ * @throws InvariantError if that state is inconsistent. `step` also throws it if continuing could lose data
+ * because of a bug in the driver or the core. No incoming message can make it throw.
  */
 export function createCore(options: CoreOptions): Core {
   const server = createServer(options);
@@ -65,7 +64,7 @@ export function createCore(options: CoreOptions): Core {
 
 function step(server: Server, input: Input): readonly Effect[] {
   const { term, role, leader, commit } = server;
-  // What was known to be committed when the node stopped.
+  // On the first step, applies the entries known to be committed before the restart.
   applyCommitted(server);
   handle(server, input);
   settleMembership(server);
@@ -74,11 +73,11 @@ function step(server: Server, input: Input): readonly Effect[] {
   if (server.term !== term || server.role !== role || server.leader !== leader)
     say(server, { type: 'leadership', role: server.role, term: server.term, leader: server.leader });
   close(server);
-  invariant(server.term >= term, 'the term went back');
-  invariant(server.commit >= commit, 'the commit index went back');
-  invariant(server.applied <= server.commit, 'applied what is not committed');
-  invariant(server.commit <= server.log.lastIndex, 'committed what is not there');
-  invariant(server.durability.stable <= server.log.lastIndex, 'durable beyond the end of the log');
+  invariant(server.term >= term, 'term decreased');
+  invariant(server.commit >= commit, 'commit index decreased');
+  invariant(server.applied <= server.commit, 'applied index exceeds commit index');
+  invariant(server.commit <= server.log.lastIndex, 'commit index exceeds last index');
+  invariant(server.durability.stable <= server.log.lastIndex, 'stable index exceeds last index');
   const { effects } = server;
   server.effects = [];
   return effects;
@@ -125,10 +124,10 @@ function handle(server: Server, input: Input): void {
   }
 }
 
-/** What waited for the disk goes out; the own vote counts; the leader counts its own entries. */
+/** Handles a completed write: sends held messages, and counts this node's own vote or entries. */
 function persisted(server: Server, write: number): void {
   for (const { to, message } of server.durability.persisted(write)) {
-    // Of an earlier term: nobody waits for it any more.
+    // Messages of an earlier term are obsolete.
     if (message.term < server.term) continue;
     if (to !== server.id) send(server, to, message);
     else if (message.type === 'voteReply') onVoteReply(server, to, message);
@@ -136,7 +135,7 @@ function persisted(server: Server, write: number): void {
   countAndCommit(server);
 }
 
-/** Ends a step: one write for all that changed. */
+/** Ends a step by emitting a single write for all its changes. */
 function close(server: Server): void {
   const { log } = server;
   const { write, free } = server.durability.close(log.lastIndex);
@@ -154,7 +153,7 @@ function receive(server: Server, from: NodeId, message: Message): void {
   if (!mayBeNew(message) && from !== server.leader && !isKnown(server, from))
     return drop(server, from, 'not a member');
   switch (message.type) {
-    // These do not carry their term in: see the rules of elections.
+    // Election messages have their own rules for adopting a higher term.
     case 'preVote':
       return onPreVote(server, from, message);
     case 'preVoteReply':
@@ -170,7 +169,6 @@ function receive(server: Server, from: NodeId, message: Message): void {
   }
 }
 
-/** Every message but those of elections. */
 type InTerm = Exclude<Message, MessageOf<'preVote' | 'preVoteReply' | 'vote' | 'voteReply'>>;
 
 function receiveInTerm(server: Server, from: NodeId, message: InTerm): void {
@@ -204,7 +202,7 @@ function receiveInTerm(server: Server, from: NodeId, message: InTerm): void {
   }
 }
 
-/** Tells a sender of an earlier term about this one: a leader deposed without its knowledge steps down. */
+/** Replies to a stale message with the current term, so that a deposed leader steps down. */
 function answerStale(server: Server, to: NodeId, message: InTerm): void {
   const { term } = server;
   if (fromLeader(message)) send(server, to, { type: 'heartbeatReply', term, round: 0 });
@@ -217,14 +215,14 @@ function fromLeader({ type }: Message): boolean {
 }
 
 /**
- * Leaders and candidates may be newer than the configuration known here, and without this vote there may
- * be no majority (dissertation §4.1): of them the log decides. Whoever else is unknown is a stranger.
+ * A leader or candidate may be missing from our configuration because our log is behind, and a quorum may
+ * need our vote (dissertation §4.1). Other messages from non-members are dropped.
  */
 function mayBeNew(message: Message): boolean {
   return fromLeader(message) || message.type === 'vote' || message.type === 'preVote';
 }
 
-/** A member; or it was one, and has yet to be told that it is none. */
+/** True for members, and for removed members that have not been notified yet. */
 function isKnown(server: Server, id: NodeId): boolean {
   return isMember(configuration(server), id) || (server.leading?.peers.has(id) ?? false);
 }

@@ -6,7 +6,7 @@ import { entries, Lone } from './testing/lone.ts';
 describe('a node with a damaged log', () => {
   const damaged = (options = {}) => new Lone({ terms: [1, 1, 2], term: 3, damaged: true, ...options });
 
-  it('neither votes nor grants pre-votes, to whatever candidate (edge case 33)', () => {
+  it("grants neither votes nor pre-votes", () => {
     const lone = damaged();
     lone.receive('b', { type: 'preVote', term: 4, lastIndex: 100, lastTerm: 3 });
     lone.receive('b', { type: 'vote', term: 4, lastIndex: 100, lastTerm: 3, transfer: false });
@@ -18,7 +18,7 @@ describe('a node with a damaged log', () => {
     expect(lone.view.vote).toBeNull();
   });
 
-  it('never campaigns, however long it hears nobody', () => {
+  it("never campaigns, even without a leader", () => {
     const lone = damaged();
     lone.ticks(200);
     lone.step({ type: 'disconnected', peer: 'b' });
@@ -27,20 +27,20 @@ describe('a node with a damaged log', () => {
     expect(lone.view.role).toBe('follower');
   });
 
-  it('applies nothing on the word of its own disk: what it calls committed may be what was truncated', () => {
+  it("ignores its stored commit index, which may cover truncated entries", () => {
     const lone = damaged({ commit: 3 });
     lone.ticks(1);
     expect(lone.view.commit).toBe(0);
     expect(lone.said.filter(({ type }) => type === 'apply')).toEqual([]);
   });
 
-  it('goes on showing what it has where it is the only voter, whose log nobody ever truncated', () => {
+  it("trusts its stored commit index if it is the sole voter", () => {
     const lone = damaged({ voters: ['a'], commit: 3 });
     lone.ticks(1);
     expect(lone.view.commit).toBe(3);
   });
 
-  it('goes on with what is left where it is the only voter: nobody else could give back what was lost', () => {
+  it("continues with the remaining entries if it is the sole voter", () => {
     const lone = damaged({ voters: ['a'], commit: 2 });
     lone.ticks(40);
     lone.sync();
@@ -50,20 +50,20 @@ describe('a node with a damaged log', () => {
     expect(lone.said).toContainEqual({ type: 'healed' });
   });
 
-  it('does not take itself for the only voter where the entry that made others vote may be what is lost', () => {
+  it("does not act as sole voter if the entry that added voters may be lost", () => {
     const hardState = { term: 1, vote: null, commit: 2, othersVote: true as const };
     const restored = { hardState, snapshot: null, entries: entries(1, 1, 1), damaged: true };
     const lone = new Lone({ voters: ['a'], restored });
     lone.ticks(100);
     expect(lone.view).toMatchObject({ role: 'follower', commit: 0, damaged: true });
-    // Nor in its next life: what it writes meanwhile goes on saying so.
+    // Later writes keep `othersVote`, so this also holds after a restart.
     lone.receive('b', { type: 'heartbeat', term: 5, commit: 0, round: 1 });
     expect(lone.said.filter(({ type }) => type === 'persist')).toEqual([
       expect.objectContaining({ hardState: { term: 5, vote: null, commit: 0, othersVote: true } }),
     ]);
   });
 
-  it('that was the only voter until just before does not elect itself alone', () => {
+  it("does not elect itself after losing the entry that added voters", () => {
     const cluster = new Cluster({ size: 1, learners: 2 });
     cluster.elect();
     cluster.write('n1', 3);
@@ -83,7 +83,7 @@ describe('a node with a damaged log', () => {
     expect(cluster.node('n1').machine.commands).toHaveLength(4);
   });
 
-  it('takes no commit index from a heartbeat: its leader still believes what was lost', () => {
+  it("ignores the commit index in heartbeats, since the leader has a stale match index", () => {
     const lone = damaged();
     lone.receive('b', { type: 'heartbeat', term: 3, commit: 3, round: 1 });
     expect(lone.view.commit).toBe(0);
@@ -91,7 +91,7 @@ describe('a node with a damaged log', () => {
     expect(lone.view.commit).toBe(0);
   });
 
-  it('is not healed by the leader that it had when it was damaged', () => {
+  it("is not healed by the leader of the term in which it was damaged", () => {
     const lone = damaged();
     lone.receive('b', {
       type: 'append',
@@ -105,13 +105,13 @@ describe('a node with a damaged log', () => {
     expect(lone.view).toMatchObject({ commit: 4, stable: 4, damaged: true });
   });
 
-  it('is healed once an entry of a later leader is committed and on its own disk, and not before', () => {
+  it("is healed only once an entry of a later term is committed and synced", () => {
     const lone = damaged();
     const append = { type: 'append', term: 4, prevIndex: 3, prevTerm: 2 } as const;
     lone.receive('b', { ...append, entries: entries(4, 4), commit: 3 });
     lone.sync();
     expect(lone.view).toMatchObject({ commit: 3, stable: 4, damaged: true });
-    // However much follows: of what the leader's predecessors committed nothing comes behind entry 4.
+    // Entry 5 need not be synced: everything earlier leaders committed precedes entry 4.
     lone.receive('b', { ...append, prevIndex: 4, prevTerm: 4, entries: entries(5, 4), commit: 5 });
     expect(lone.view).toMatchObject({ commit: 5, stable: 4, damaged: false });
     lone.sync();
@@ -119,7 +119,7 @@ describe('a node with a damaged log', () => {
     expect(lone.sent().some(({ message }) => message.type === 'preVote')).toBe(true);
   });
 
-  it('is not healed by what is committed and not on its own disk yet', () => {
+  it("is not healed by a committed entry that is not synced yet", () => {
     const lone = damaged();
     lone.receive('b', {
       type: 'append',
@@ -136,7 +136,7 @@ describe('a node with a damaged log', () => {
 });
 
 describe('a cluster with a damaged node', () => {
-  it('gets back what the node lost, and counts on its vote again only after a new leader', () => {
+  it("restores the lost entries, but lets the node vote only after a new election", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electThis('n1');
     const commands = [...cluster.write('n1', 5), ...cluster.write('n1', 5)];

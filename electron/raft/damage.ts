@@ -1,6 +1,6 @@
 /**
- * A server whose disk lost entries that it had acknowledged. Its log may look complete to itself, so
- * until it has everything back its vote could elect a leader without committed entries.
+ * Whether this server's disk lost acknowledged entries. Its log may still look complete, so until it is
+ * repaired its vote could elect a leader that lacks committed entries.
  */
 import { isSoleVoter } from './configuration.ts';
 import { configuration, say, type Server } from './server.ts';
@@ -10,9 +10,9 @@ export function isDamaged(server: Server): boolean {
 }
 
 /**
- * Whether nobody else could ever give back what was lost: the only voter goes on with what is left, or
- * its shop would read for ever and never write again. The log alone does not tell, for the entry that
- * made others voters may be what was lost: the hard state remembers it.
+ * Whether no other voter could restore the lost entries. A sole voter continues with what is left, or the
+ * shop would stay read-only forever. The entry that added other voters may itself be lost, so the hard state
+ * is checked as well as the log.
  */
 export function isOnItsOwn(server: Server): boolean {
   const { othersVote = false } = server.options.restored.hardState;
@@ -20,13 +20,12 @@ export function isOnItsOwn(server: Server): boolean {
 }
 
 /**
- * Everything is back once an entry of the present leader's own term is committed and on this disk,
- * and that leader was elected after the damage: its log then held all that was ever committed, and
- * that entry comes after all of it (Raft §5.4).
+ * Clears the damage once a leader elected after it has an entry of its own term committed and on this disk.
+ * That leader's log held every committed entry, and they all precede this one (Raft §5.4).
  */
 export function heal(server: Server): void {
   if (server.damagedIn === null || server.leader === null || server.term <= server.damagedIn) return;
-  // Whatever else is committed meanwhile: on a slow disk that may always be something.
+  // Do not wait for `stable` to reach `commit`: on a slow disk it may never do so.
   const known = Math.min(server.commit, server.durability.stable);
   if (server.log.termAt(known) !== server.term) return;
   server.damagedIn = null;

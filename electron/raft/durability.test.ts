@@ -1,12 +1,12 @@
-/** Nothing leaves, counts or is believed before it is on disk. */
+/** Nothing is sent or counted before it is on disk. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { entries, Lone } from './testing/lone.ts';
 
 const types = (lone: Lone) => lone.sent().map(({ message }) => message.type);
 
-describe('promises wait for the disk', () => {
-  it('a vote is sent once it is durable, and a restart before that leaves it unsent (edge case 2)', () => {
+describe("sync before reply", () => {
+  it("sends a vote only once it is durable", () => {
     const lone = new Lone();
     lone.receive('b', { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
     expect(lone.sent()).toEqual([]);
@@ -14,7 +14,7 @@ describe('promises wait for the disk', () => {
     expect(lone.sent()).toEqual([{ to: 'b', message: { type: 'voteReply', term: 1, granted: true } }]);
   });
 
-  it('a durable vote is kept across a restart: another candidate of that term is refused (edge case 2)', () => {
+  it("keeps a vote across a restart and rejects other candidates in that term", () => {
     const lone = new Lone({ term: 1, vote: 'b' });
     lone.receive('c', { type: 'vote', term: 1, lastIndex: 9, lastTerm: 1, transfer: false });
     expect(lone.sent()).toEqual([{ to: 'c', message: { type: 'voteReply', term: 1, granted: false } }]);
@@ -22,12 +22,12 @@ describe('promises wait for the disk', () => {
     expect(lone.sent()).toEqual([{ to: 'b', message: { type: 'voteReply', term: 1, granted: true } }]);
   });
 
-  it('a candidate asks nobody and counts not even itself before its own vote is durable (edge case 2)', () => {
+  it("a candidate neither requests votes nor counts its own until it is durable", () => {
     const lone = new Lone();
     lone.ticks(20);
     lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
     lone.sent();
-    // Somebody may know of the candidacy from an earlier copy: its grant alone is no majority.
+    // Even if a grant arrives early, it is not a majority on its own.
     lone.receive('b', { type: 'voteReply', term: 1, granted: true });
     expect(lone.view.role).toBe('candidate');
     expect(lone.sent()).toEqual([]);
@@ -36,7 +36,7 @@ describe('promises wait for the disk', () => {
     expect(types(lone)).toContain('vote');
   });
 
-  it('a pre-vote writes nothing and resets no timer (edge case 2)', () => {
+  it("a pre-vote writes nothing and does not reset the timer", () => {
     const asked = new Lone();
     const alone = new Lone();
     for (let tick = 0; tick < 30; tick++) {
@@ -49,7 +49,7 @@ describe('promises wait for the disk', () => {
     expect(asked.view.role).toBe('preCandidate');
   });
 
-  it('an acknowledgement of entries waits for exactly their write', () => {
+  it("acknowledges entries as soon as their own write completes", () => {
     const lone = new Lone();
     const append = { type: 'append', term: 1, commit: 0 } as const;
     lone.receive('b', { ...append, prevIndex: 0, prevTerm: 0, entries: entries(1, 1) });
@@ -62,7 +62,7 @@ describe('promises wait for the disk', () => {
     expect(lone.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 2 }]);
   });
 
-  it('entries that came one by one and went to the disk together are acknowledged once', () => {
+  it("sends one acknowledgement for appends that are synced together", () => {
     const lone = new Lone();
     const append = { type: 'append', term: 1, commit: 0 } as const;
     lone.receive('b', { ...append, prevIndex: 0, prevTerm: 0, entries: entries(1, 1) });
@@ -72,7 +72,7 @@ describe('promises wait for the disk', () => {
     expect(lone.sent().map(({ message }) => message)).toEqual([{ type: 'appendReply', term: 1, match: 4 }]);
   });
 
-  it('even entries that are here already are not acknowledged while their write is under way', () => {
+  it("does not acknowledge duplicate entries while their write is in flight", () => {
     const lone = new Lone();
     const append = {
       type: 'append',
@@ -91,7 +91,7 @@ describe('promises wait for the disk', () => {
 });
 
 describe('term and entries', () => {
-  it('are one write: an entry of a newer term is never on disk without that term (edge case 3)', () => {
+  it("are persisted in a single write", () => {
     const lone = new Lone({ terms: [1] });
     const append = {
       type: 'append',
@@ -111,7 +111,7 @@ describe('term and entries', () => {
     ]);
   });
 
-  it('found on disk with a term behind the log, the later one counts (edge case 3)', () => {
+  it("use the term of the last entry on restart if the stored term is lower", () => {
     const lone = new Lone({ terms: [1, 5], term: 4, vote: 'c' });
     expect(lone.view).toMatchObject({ term: 5, vote: null });
     lone.receive('b', {
@@ -126,8 +126,8 @@ describe('term and entries', () => {
   });
 });
 
-describe("a write's late completion", () => {
-  it('does not vouch for entries that took the place of its own (edge case 5)', () => {
+describe("a stale write completion", () => {
+  it("does not mark replacement entries as stable", () => {
     const lone = new Lone({ terms: [1, 1, 1, 1] });
     lone.receive('b', {
       type: 'append',
@@ -149,14 +149,14 @@ describe("a write's late completion", () => {
     lone.sent();
     lone.sync(old);
     expect(lone.view).toMatchObject({ stable: 4, lastIndex: 6, lastTerm: 3 });
-    // The old leader's acknowledgement is of a term that is over; the new leader's waits.
+    // The acknowledgement to the old leader is obsolete; the one to the new leader is still held.
     expect(types(lone)).toEqual([]);
     lone.sync();
     expect(lone.view.stable).toBe(6);
     expect(lone.sent()).toEqual([{ to: 'c', message: { type: 'appendReply', term: 3, match: 6 } }]);
   });
 
-  it('of a term it led in does not count for a later one', () => {
+  it("from a term as leader does not count in a later term", () => {
     const lone = new Lone().lead();
     const own = lone.lastWrite;
     const { term } = lone.view;
@@ -177,7 +177,7 @@ describe("a write's late completion", () => {
 
 describe('a power cut', () => {
   it.each([1, 2, 3, 5])(
-    'of all of %i nodes at once loses nothing that was committed (edge case 4)',
+    "on all %i nodes loses no committed entry",
     (size) => {
       const cluster = new Cluster({ size });
       cluster.elect();
@@ -186,7 +186,7 @@ describe('a power cut', () => {
         cluster.write(leader.id, 2);
         cluster.settle();
         const committed = cluster.checker.committed.length;
-        // Under way, on some disks and not on others, when the power fails.
+        // These writes have reached only some nodes when the power fails.
         cluster.write(leader.id, 2);
         for (let i = 0; i < round; i++) cluster.deliver();
         for (const { id } of cluster.nodes) cluster.crash(id);

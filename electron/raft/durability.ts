@@ -1,7 +1,7 @@
 /**
- * What is on this node's disk, and what waits for it. Nothing is acknowledged, voted or counted
- * before it is durable (Raft §5, fig. 2: "updated on stable storage before responding to RPCs").
- * Writes are numbered and complete in order; each remembers how far the log reached after it.
+ * Tracks what is on disk and which messages are waiting for it. Nothing is acknowledged, voted or counted
+ * before it is durable (Raft §5, fig. 2: "updated on stable storage before responding to RPCs"). Writes are
+ * numbered and complete in order; each records the log's last index.
  */
 import { invariant } from './invariant.ts';
 import type { Index, Message, NodeId } from './types.ts';
@@ -12,7 +12,7 @@ type Write = {
   readonly write: number;
   lastIndexAfter: Index;
   readonly held: Outgoing[];
-  /** The tick in which it was asked for. */
+  /** Tick at which the write was requested. */
   readonly since: number;
 };
 
@@ -21,10 +21,10 @@ export class Durability {
   #lastWrite = 0;
   /** Ticks since the start. */
   #now = 0;
-  /** The tick in which a write last ended. */
+  /** Tick at which a write last completed. */
   #persistedAt = 0;
   #pending: Write[] = [];
-  /** The first index that differs from the last write; null: only term or vote, or nothing. */
+  /** First index changed since the last write; null if the log is unchanged. */
   #changedFrom: Index | null = null;
   #changed = false;
   #held: Outgoing[] = [];
@@ -33,40 +33,38 @@ export class Durability {
     this.#stable = stable;
   }
 
-  /** Everything of the present log up to here is on disk. */
+  /** Highest index of the current log that is on disk. */
   get stable(): Index {
     return this.#stable;
   }
 
-  /** For how many ticks the oldest write under way has been waited for; 0 if there is none. */
+  /** Age in ticks of the oldest pending write; 0 if there is none. */
   get waitedTicks(): number {
     return this.#now - (this.#pending[0]?.since ?? this.#now);
   }
 
-  /** Those of them in which the disk finished nothing: one that is only slow was busy with the write before. */
+  /** The part of `waitedTicks` in which no write completed. Tells a stalled disk from a slow one. */
   get stalledTicks(): number {
     return Math.min(this.waitedTicks, this.#now - this.#persistedAt);
   }
 
-  /** A unit of time has passed. */
   tick(): void {
     this.#now += 1;
   }
 
-  /** Term or vote changed, or the commit index is to be written. */
+  /** Call when the term or vote changes, or to persist the commit index. */
   hardStateChanged(): void {
     this.#changed = true;
   }
 
-  /** Entries were added from `index` on. */
   appendedFrom(index: Index): void {
     this.#changed = true;
     this.#changedFrom = Math.min(this.#changedFrom ?? index, index);
   }
 
   /**
-   * Entries from `index` on are gone from the log. A write under way may still carry them: when it
-   * completes, it must not vouch for entries that took their place in the meantime (ABA).
+   * Call when entries from `index` on are truncated. A pending write may still contain them, and its
+   * completion must not mark their replacements as stable (ABA problem).
    */
   truncatedFrom(index: Index): void {
     this.appendedFrom(index);
@@ -79,28 +77,27 @@ export class Durability {
     this.#stable = Math.max(this.#stable, index);
   }
 
-  /** The log became a snapshot that ends at `index`. */
+  /** Call when a snapshot ending at `index` replaces the log. */
   replaced(index: Index): void {
     this.#changedFrom = null;
     this.truncatedFrom(index + 1);
     this.covered(index);
   }
 
-  /** Holds a message back until everything that has happened so far is durable. */
+  /** Holds a message until all changes so far are durable. */
   hold(to: NodeId, message: Message): void {
     keep(this.#held, to, message);
   }
 
-  /** Whether such a message waits for a write that is under way. */
+  /** Whether a message of this type is waiting for a pending write. */
   holds(type: Message['type']): boolean {
     return this.#pending.some(({ held }) => held.some(({ message }) => message.type === type));
   }
 
   /**
-   * Closes a step: what to write, if anything changed, and the messages that wait for nothing.
-   *
-   * @param lastIndex of the log now
-   * @returns `firstIndex` is one past the end where only term or vote changed
+   * Ends a step. Returns the write to issue, if any, and the messages that can be sent now. `firstIndex` is
+   * `lastIndex + 1` if only the hard state changed.
+   * @param lastIndex the log's current last index
    */
   close(lastIndex: Index): Readonly<{
     write: Readonly<{ write: number; firstIndex: Index }> | null;
@@ -122,9 +119,9 @@ export class Durability {
     return { write: { write: this.#lastWrite, firstIndex }, free: [] };
   }
 
-  /** All writes up to this number are on disk: returns the messages that waited for them. */
+  /** Marks all writes up to `write` as durable and returns the messages held for them. */
   persisted(write: number): readonly Outgoing[] {
-    invariant(write <= this.#lastWrite, `write ${write} was never asked for`);
+    invariant(write <= this.#lastWrite, `write ${write} was never requested`);
     const done = this.#pending.filter((pending) => pending.write <= write);
     this.#pending = this.#pending.slice(done.length);
     if (done.length > 0) this.#persistedAt = this.#now;
@@ -135,7 +132,7 @@ export class Durability {
   }
 }
 
-/** Of acknowledgements in a row only the highest counts, so a flood of appends does not pile up. */
+/** Coalesces consecutive acknowledgements into the highest, so that they do not pile up under load. */
 function keep(held: Outgoing[], to: NodeId, message: Message): void {
   const last = held.at(-1);
   if (

@@ -1,11 +1,10 @@
-/** Who becomes leader, who stays it, and who disturbs nobody. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { Lone } from './testing/lone.ts';
 
 const replies = (lone: Lone) => lone.sent().map(({ message }) => message);
 
-it('who votes alone leads at once, and nobody else does', () => {
+it("only a sole voter becomes leader immediately", () => {
   const leadsAfterATick = (voters: readonly string[]) => {
     const lone = new Lone({ voters });
     lone.ticks(1);
@@ -15,7 +14,7 @@ it('who votes alone leads at once, and nobody else does', () => {
   expect([['a'], ['b'], ['a', 'b']].map(leadsAfterATick)).toEqual([true, false, false]);
 });
 
-it('who votes alone has its vote on disk first, however long that takes', () => {
+it("a sole voter waits for its vote to be durable, however long that takes", () => {
   const lone = new Lone({ voters: ['a'] });
   lone.ticks(500);
   expect(lone.view).toMatchObject({ role: 'candidate', term: 1 });
@@ -34,7 +33,7 @@ describe('votes', () => {
   };
   const grant = { type: 'voteReply', term: 1, granted: true } as const;
 
-  it('count once for each voter, however often they arrive (edge case 9)', () => {
+  it("count once per voter, even if duplicated", () => {
     const lone = candidate();
     lone.receive('b', grant);
     lone.receive('b', grant);
@@ -43,7 +42,7 @@ describe('votes', () => {
     expect(lone.view.role).toBe('leader');
   });
 
-  it('are not won by pre-votes, nor by votes of an earlier term, nor by strangers (edge case 9)', () => {
+  it("exclude pre-votes, votes of earlier terms and votes from non-members", () => {
     const lone = candidate();
     lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });
     lone.receive('c', { type: 'preVoteReply', term: 2, granted: true });
@@ -54,7 +53,7 @@ describe('votes', () => {
     expect(lone.view.role).toBe('candidate');
   });
 
-  it('of a learner do not count (edge case 9)', () => {
+  it("from learners do not count", () => {
     const lone = new Lone({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['l'] },
     });
@@ -75,7 +74,7 @@ describe('votes', () => {
     [4, 1, true],
     [2, 100, false],
   ])(
-    'go to the later last term first, then to the longer log: term %i at index %i is granted: %s (edge case 10)',
+    "compare last term, then log length: term %i, index %i, granted %s",
     (lastTerm, lastIndex, granted) => {
       const lone = new Lone({ terms: [1, 1, 3, 3] });
       lone.receive('b', { type: 'preVote', term: 9, lastIndex, lastTerm });
@@ -88,7 +87,7 @@ describe('votes', () => {
     },
   );
 
-  it('are one for each term, and the first', () => {
+  it("go to the first candidate in each term", () => {
     const lone = new Lone();
     for (const from of ['b', 'c', 'b'])
       lone.receive(from, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false });
@@ -100,7 +99,7 @@ describe('votes', () => {
   });
 });
 
-describe('while a leader is heard', () => {
+describe("with an active leader", () => {
   const follower = () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -109,7 +108,7 @@ describe('while a leader is heard', () => {
     return lone;
   };
 
-  it('nobody else gets a pre-vote or a vote, and not even their term is taken (edge cases 11, 13)', () => {
+  it("a follower rejects votes and pre-votes and keeps its term", () => {
     const lone = follower();
     lone.receive('c', { type: 'preVote', term: 9, lastIndex: 9, lastTerm: 8 });
     lone.receive('c', { type: 'vote', term: 9, lastIndex: 9, lastTerm: 8, transfer: false });
@@ -117,13 +116,13 @@ describe('while a leader is heard', () => {
     expect(lone.view).toMatchObject({ term: 1, leader: 'b' });
   });
 
-  it('the leader itself gets one when it asks: it has lost its office (edge case 11)', () => {
+  it("a follower grants a pre-vote to the leader itself, which must have stepped down", () => {
     const lone = follower();
     lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
     expect(replies(lone)).toEqual([{ type: 'preVoteReply', term: 2, granted: true }]);
   });
 
-  it('granting its pre-vote is no sign of life of it (edge case 11)', () => {
+  it("a pre-vote from the leader does not reset the election timer", () => {
     const [asked, alone] = [follower(), follower()];
     const campaigns = (lone: Lone) => lone.view.role === 'preCandidate';
     for (let tick = 0; tick < 40 && !campaigns(alone); tick++) {
@@ -134,7 +133,7 @@ describe('while a leader is heard', () => {
     expect([alone, asked].map(campaigns)).toEqual([true, true]);
   });
 
-  it('a node that comes back after long solitude changes neither leader nor term (edge case 11)', () => {
+  it("a node rejoining after a long partition changes neither leader nor term", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electThis('n1');
     const { term } = leader.view;
@@ -148,8 +147,8 @@ describe('while a leader is heard', () => {
   });
 });
 
-describe('two that ask for votes at the same moment', () => {
-  it('do not keep each other from leading: nobody has to wait for another timeout', () => {
+describe("simultaneous pre-candidates", () => {
+  it("elect a leader without waiting for another timeout", () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
     cluster.electThis('n3');
     cluster.write('n3');
@@ -162,7 +161,7 @@ describe('two that ask for votes at the same moment', () => {
     expect(cluster.node('n1').view).toMatchObject({ role: 'follower', leader: 'n2' });
   });
 
-  it('leave it to the one that may lead', () => {
+  it("elect the one with the up-to-date log", () => {
     const cluster = new Cluster({ size: 3, draw: () => 0 });
     cluster.electThis('n3');
     cluster.network.partition(['n1', 'n3'], ['n2']);
@@ -176,8 +175,8 @@ describe('two that ask for votes at the same moment', () => {
   });
 });
 
-describe('terms that differ', () => {
-  it('a refused pre-vote tells the later term, and the candidate takes it (edge case 12)', () => {
+describe("mismatched terms", () => {
+  it("a candidate adopts the higher term of a pre-vote rejection", () => {
     const late = new Lone({ term: 10 });
     late.receive('b', { type: 'preVote', term: 4, lastIndex: 9, lastTerm: 3 });
     expect(replies(late)).toEqual([{ type: 'preVoteReply', term: 10, granted: false }]);
@@ -187,10 +186,10 @@ describe('terms that differ', () => {
     expect(early.view).toMatchObject({ role: 'follower', term: 10 });
   });
 
-  it('do not keep a short log of a late term and a long log of an early one apart (edge case 12)', () => {
+  it("do not deadlock a short log with a high term and a long log with a low term", () => {
     const cluster = new Cluster({ size: 2 });
     cluster.electThis('n1');
-    // n2 hears of a far later term from nobody who could lead.
+    // n2 learns of a much higher term that has no leader.
     cluster.network.partition(['n1'], ['n2']);
     cluster.write('n1', 3);
     cluster.settle();
@@ -204,7 +203,7 @@ describe('terms that differ', () => {
 });
 
 describe('check-quorum', () => {
-  it('a leader that no majority answers for an election timeout steps down, and is asked in vain (edge case 13)', () => {
+  it("a leader without a quorum for an election timeout steps down and rejects proposals", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electThis('n1');
     const commands = cluster.write('n1', 1);
@@ -214,11 +213,11 @@ describe('check-quorum', () => {
     expect(leader.view).toMatchObject({ role: 'follower', leader: null });
     cluster.write('n1', 1);
     expect(cluster.clients.counts.notProposed).toBe(1);
-    // What it had appended may or may not survive: accepted, not refused, not applied.
+    // The entry it appended may or may not survive: it is accepted, but neither refused nor applied.
     expect(commands.every((command) => cluster.clients.accepted.has(command))).toBe(true);
   });
 
-  it('a leader that one of two others answers stays', () => {
+  it("a leader stays if one of two followers responds", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.electThis('n1');
     cluster.network.partition(['n1', 'n2'], ['n3']);
@@ -226,7 +225,7 @@ describe('check-quorum', () => {
     expect(leader.leads).toBe(true);
   });
 
-  it('after stepping down it listens for a whole timeout before it asks again', () => {
+  it("a leader that stepped down waits a full timeout before campaigning", () => {
     const lone = new Lone().lead();
     for (let i = 0; i < 100 && lone.view.role === 'leader'; i++) lone.ticks(1);
     expect(lone.view.role).toBe('follower');
@@ -235,12 +234,12 @@ describe('check-quorum', () => {
   });
 });
 
-describe('links that work in one direction', () => {
+describe("asymmetric partitions", () => {
   const cases = ['n1', 'n2', 'n3'].flatMap((from) =>
     ['n1', 'n2', 'n3'].filter((to) => to !== from).map((to) => [from, to] as const),
   );
   it.each(cases)(
-    'with %s deaf to %s there is one leader, and terms stand still (edge case 14)',
+    "leader and term are stable if %s receives nothing from %s",
     (to, from) => {
       const cluster = new Cluster({ size: 3 });
       const before = cluster.electThis('n1').view.term;
@@ -259,8 +258,8 @@ describe('links that work in one direction', () => {
   );
 });
 
-describe('a mesh with holes', () => {
-  it.each(['n1', 'n2', 'n3'])('a chain n1–n2–n3 that %s led keeps one leader (edge case 15)', (first) => {
+describe("partial connectivity", () => {
+  it.each(['n1', 'n2', 'n3'])("a chain n1–n2–n3 first led by %s keeps a stable leader", (first) => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis(first);
     cluster.network.cutBoth('n1', 'n3');
@@ -272,7 +271,7 @@ describe('a mesh with holes', () => {
     expect(leader.view.term).toBe(term);
   });
 
-  it('five nodes that only reach each other through one keep one leader, and it gets work done (edge case 15)', () => {
+  it("a star of five nodes keeps a stable leader and commits", () => {
     const cluster = new Cluster({ size: 5 });
     cluster.electThis('n5');
     const ids = ['n2', 'n3', 'n4', 'n5'];
@@ -287,8 +286,8 @@ describe('a mesh with holes', () => {
   });
 });
 
-describe('time', () => {
-  it('nodes switched on together elect a leader soon: their timeouts are drawn anew each time (edge case 38)', () => {
+describe("timing", () => {
+  it("randomised timeouts quickly elect a leader among nodes started together", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const cluster = new Cluster({ size: 5, seed });
       cluster.runUntil(
@@ -299,7 +298,7 @@ describe('time', () => {
     }
   });
 
-  it('a timeout drawn is within [electionTicks, 2 × electionTicks), and not always the same', () => {
+  it("timeouts are spread over [electionTicks, 2 × electionTicks)", () => {
     const waits = Array.from({ length: 50 }, (_, i) => {
       const lone = new Lone({ random: () => i / 50 });
       let ticks = 0;
@@ -310,10 +309,10 @@ describe('time', () => {
     expect(Math.max(...waits)).toBe(19);
   });
 
-  it('a leader that slept is not a leader for long, and disturbs the one that was elected meanwhile in nothing (edge case 26)', () => {
+  it("a leader resuming from sleep steps down without disrupting its successor", () => {
     const cluster = new Cluster({ size: 3 });
     const sleeper = cluster.electThis('n1');
-    // Ten minutes pass for the others, and not one tick for the sleeper.
+    // Time passes for the others, but the sleeping node gets no ticks.
     cluster.isolate('n1');
     cluster.run(100, ['n2', 'n3']);
     const awake = cluster.nodes.find((node) => node.leads && node !== sleeper)!;
@@ -325,7 +324,7 @@ describe('time', () => {
     expect(cluster.nodes.map(({ view }) => view.term)).toEqual([term, term, term]);
   });
 
-  it('a node whose leader disconnected asks within disconnectTicks', () => {
+  it("a follower campaigns within disconnectTicks of its leader disconnecting", () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     lone.step({ type: 'disconnected', peer: 'b' });

@@ -1,4 +1,4 @@
-/** Elections: pre-votes, votes, and who may ask for them (Raft §5.2, §5.4.1; dissertation §9.6). */
+/** Leader election with pre-vote (Raft §5.2, §5.4.1; dissertation §9.6). */
 import { isQuorum, isSoleVoter, isVoter, votersOf } from './configuration.ts';
 import { isDamaged, isOnItsOwn } from './damage.ts';
 import { becomeLeader } from './leadership.ts';
@@ -7,15 +7,17 @@ import { becomeFollower, enterTerm, resetTimer, setLeader } from './roles.ts';
 import { configuration, mayVote, send, sendOnceDurable, type Server } from './server.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
-/** For so many times between heartbeats a learner waits for its leader: one may be lost, and the next one late. */
+/**
+ * A learner's leader timeout, in idle heartbeat intervals. Allows for one lost heartbeat and one late one.
+ */
 const PATIENCE = 2.5;
 
 type Candidacy = MessageOf<'vote' | 'preVote'>;
 
-/** A unit of time without office: a leader that is silent for too long is given up. */
+/** Tick handler for non-leaders: times out a silent leader. */
 export function tickElection(server: Server): void {
   server.sinceLeader += 1;
-  // A candidate that waits for its disk has asked nobody yet: its time begins when it has.
+  // A candidate sends no requests until its vote is synced, so its timer starts only then.
   server.elapsed = server.role === 'candidate' && waitsForDisk(server) ? 0 : server.elapsed + 1;
   if (!isTimeUp(server)) return;
   server.listening = false;
@@ -25,13 +27,17 @@ export function tickElection(server: Server): void {
 }
 
 /**
- * Whose write has taken an election timeout cannot win meanwhile, for its own vote would come behind that. It would only have others
- * give way, and end their candidacies with terms that it raises in memory.
+ * Whether a write has been pending for an election timeout. Such a node cannot win, because its own vote
+ * would queue behind that write. Campaigning would only make others yield, and disrupt them with higher
+ * terms.
  */
 const waitsForDisk = ({ durability, options }: Server): boolean =>
   durability.waitedTicks >= options.electionTicks;
 
-/** Who votes alone waits for nobody, so that a shop of one can be written to at once, and then for its own vote to be on disk. */
+/**
+ * A sole voter campaigns immediately, so that a single-node shop is writable at once, and never times out
+ * while syncing its vote.
+ */
 function isTimeUp(server: Server): boolean {
   const { role, leader, elapsed, timeout, id } = server;
   if (isSoleVoter(configuration(server), id)) {
@@ -41,37 +47,40 @@ function isTimeUp(server: Server): boolean {
   return elapsed >= timeout && !isPatient(server);
 }
 
-/** Who does not vote hears of a leader rarely while nothing happens, and of the next one as soon as there is one. */
+/**
+ * Learners use a longer timeout: they get few heartbeats when idle, and a new leader contacts them
+ * immediately.
+ */
 function isPatient(server: Server): boolean {
   const patience = PATIENCE * server.options.restHeartbeatTicks;
   return server.leader !== null && server.elapsed < patience && !mayVote(server);
 }
 
-/** The connection to the leader closed: most likely it is gone, and nobody needs to wait for long. */
+/** The leader's connection closed. It is probably down, so shorten the election timeout. */
 export function leaderDisconnected(server: Server): void {
   setLeader(server, null);
-  // All connections close while a machine sleeps: that says nothing of the leader.
+  // Sleep closes all connections, which says nothing about the leader.
   if (server.listening) return;
   const { random, disconnectTicks } = server.options;
   server.elapsed = 0;
   server.timeout = 1 + Math.floor(random() * disconnectTicks);
 }
 
-/** About to be away: an office, or a candidacy that may lead to it, ends now. */
+/** Gives up leadership or candidacy before the node goes offline. */
 export function stepDown(server: Server): void {
   if (server.role === 'follower') return;
   becomeFollower(server, server.term, null);
   resetTimer(server);
 }
 
-/** Was away: what happened meanwhile is for the others to say, within a whole election timeout. */
+/** After resuming, waits a full election timeout to hear from the current leader. */
 export function listen(server: Server): void {
   stepDown(server);
   resetTimer(server);
   server.listening = true;
 }
 
-/** The leader hands over: no pre-vote, for nobody needs to be asked whether the leader is gone. */
+/** Leadership transfer: skips the pre-vote, since the leader itself requested the election. */
 export function onTimeoutNow(server: Server, from: NodeId): void {
   if (server.leader !== from || !mayCampaign(server)) return;
   setLeader(server, null);
@@ -79,8 +88,8 @@ export function onTimeoutNow(server: Server, from: NodeId): void {
 }
 
 /**
- * Would the others vote for me? Nothing changes by asking, here or there, so a server that was cut
- * off does not come back with a term that deposes a working leader.
+ * Asks whether the others would vote for this server. A pre-vote changes no term, so a partitioned server
+ * cannot return and depose a healthy leader.
  */
 function startPreVote(server: Server): void {
   resetTimer(server);
@@ -94,7 +103,7 @@ function startPreVote(server: Server): void {
     send(server, to, { type: 'preVote', term: server.term + 1, lastIndex, lastTerm });
 }
 
-/** Raft §5.2. The own vote counts, and the others are asked, once it is durable. */
+/** Raft §5.2. Counts the server's own vote and sends the requests once that vote is durable. */
 function startElection(server: Server, transfer: boolean): void {
   enterTerm(server, server.term + 1);
   resetTimer(server);
@@ -109,28 +118,29 @@ function startElection(server: Server, transfer: boolean): void {
 }
 
 /**
- * A candidacy outlasts its timeout, for to ask about the next term changes nothing. Raft §5.6 wants that timeout far above the time
- * for an answer; where a voter's disk takes longer, its vote would else come too late in every term. It ends with
- * `becomeFollower`, which forgets the votes: so nobody takes office twice in one term.
+ * A candidacy survives its timeout, since a pre-vote for the next term changes nothing. Raft §5.6 assumes
+ * that replies are much faster than the timeout; without this, a voter with a slower disk would be too late
+ * in every term. `becomeFollower` ends the candidacy and clears the votes, so no server is elected twice in
+ * one term.
  */
 const isStanding = ({ role, votes, id }: Server): boolean =>
   role === 'candidate' || (role === 'preCandidate' && votes.has(id));
 
-/** For itself or another. A new term would waste that vote, and the next one would have to wait behind it. */
+/** Whether a vote is being synced. A new term would waste it, and the next vote would queue behind it. */
 const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
   const granted = request.term > server.term && !isWritingVote(server) && !refuses(server, from, request);
   if (granted) giveWay(server, from);
-  // A grant echoes the term that was asked for; a refusal tells the own one, which may be newer.
+  // A grant echoes the requested term; a rejection carries ours, which may be higher.
   send(server, from, { type: 'preVoteReply', term: granted ? request.term : server.term, granted });
 }
 
 /**
- * Who lost their leader at the same moment may ask at the same moment, and then each would vote for itself, and nobody lead for
- * another timeout. Of two that would both grant, the one whose id comes first leaves it to the other. That one's question comes
- * before its grant: where two are left of three, neither begins an election that the other has begun. (Of five, others may
- * still have granted both.) Who may yet be elected in this term gives up only the next.
+ * Breaks pre-vote ties. Followers that lose their leader together may campaign together and split the vote,
+ * costing another timeout. If two would grant each other's pre-vote, the lower id yields. The other's request
+ * arrives before its grant, so with two of three voters left only one starts an election. (With five, others
+ * may still grant both.) A server that can still win the current term yields only the next.
  */
 function giveWay(server: Server, to: NodeId): void {
   if (server.role !== 'preCandidate' || server.id > to) return;
@@ -149,8 +159,8 @@ export function onPreVoteReply(server: Server, from: NodeId, reply: MessageOf<'p
 }
 
 export function onVote(server: Server, from: NodeId, request: MessageOf<'vote'>): void {
-  // Not even the term is taken from somebody who would depose a leader that works, but for the one that
-  // this leader chose: a voter, for others may not know yet that they are none any more.
+  // While the leader is active, ignore the request and its term, except in a leadership transfer. The target
+  // must be a voter, since a removed node may not know that it was removed.
   const chosen = request.transfer && isVoter(configuration(server), from);
   if (request.term > server.term && leaderIsFresh(server, from) && !chosen) return;
   if (request.term > server.term) becomeFollower(server, request.term, null);
@@ -176,9 +186,9 @@ export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'vote
 }
 
 /**
- * Only voters lead; a damaged server does not know what it has forgotten. Who votes no longer, by an entry
- * that may not be committed, still campaigns, though its own vote does not count: its log may be too long to
- * vote for anybody who lacks that entry, and by which its vote is needed (dissertation §4.2.2, fig. 4.6).
+ * Only undamaged voters campaign. A voter removed by a possibly uncommitted entry still does, without
+ * counting its own vote: servers lacking that entry may need its vote, but its log is too long to grant it
+ * (dissertation §4.2.2, fig. 4.6).
  */
 function mayCampaign(server: Server): boolean {
   const knowsAll = !isDamaged(server) || isOnItsOwn(server);
@@ -190,8 +200,8 @@ function refuses(server: Server, from: NodeId, request: Candidacy): boolean {
 }
 
 /**
- * Dissertation §4.2.3: while a leader is heard, nobody else is helped to depose it. A leader that asks
- * itself has lost its office.
+ * Dissertation §4.2.3: do not help depose an active leader. A request from the leader itself means that it
+ * has stepped down.
  */
 function leaderIsFresh(server: Server, from: NodeId): boolean {
   if (server.role === 'leader') return true;
@@ -199,12 +209,12 @@ function leaderIsFresh(server: Server, from: NodeId): boolean {
   return leader !== null && leader !== from && sinceLeader < options.electionTicks;
 }
 
-/** Raft §5.4.1: the later last term wins; in one term, the longer log. */
+/** Raft §5.4.1: the higher last term wins; if they are equal, the longer log. */
 function isUpToDate({ log }: Server, { lastIndex, lastTerm }: Candidacy): boolean {
   return lastTerm > log.lastTerm || (lastTerm === log.lastTerm && lastIndex >= log.lastIndex);
 }
 
-/** Grants are a set of senders: a doubled one counts once, and one of a learner not at all. */
+/** Duplicate grants count once, and grants from learners not at all. */
 function suffice(server: Server, grants: ReadonlySet<NodeId>): boolean {
   return isQuorum(configuration(server), (id) => grants.has(id));
 }

@@ -1,4 +1,4 @@
-/** Follower: taking what the leader says (Raft §5.3, fig. 2 "AppendEntries RPC", receiver). */
+/** Follower: handles appends and heartbeats (Raft §5.3, fig. 2 "AppendEntries RPC", receiver). */
 import { advanceCommit } from './commit.ts';
 import { isDamaged } from './damage.ts';
 import { becomeFollower, resetTimer } from './roles.ts';
@@ -14,16 +14,18 @@ import {
 } from './server.ts';
 import type { Entry, MessageOf, NodeId } from './types.ts';
 
-/** The leader lacks what is committed here: some disk has lost what it acknowledged (Raft §5.4). Its message is dropped. */
+/**
+ * Drops a message that conflicts with a committed entry, which means that some disk lost acknowledged data
+ * (Raft §5.4).
+ */
 export function contradicted(server: Server, leader: NodeId): void {
   drop(server, leader, 'contradicts a committed entry');
   say(server, { type: 'contradicted' });
 }
 
 /**
- * `from` speaks as the leader of the present term: follow it. Its word is a fresh sign of life.
- *
- * @returns false (and the message is dropped) if the term already has another leader
+ * Accepts `from` as leader of the current term and resets the election timer.
+ * @returns false, after dropping the message, if the term already has another leader
  */
 export function follow(server: Server, from: NodeId): boolean {
   const other = server.leader !== null && server.leader !== from;
@@ -44,7 +46,7 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   const { log } = server;
   const present = log.termAt(prevIndex);
   if (present !== prevTerm) {
-    // What is committed is equal everywhere; below memory there is nothing to compare with.
+    // Committed entries match on all nodes, and compacted ones cannot be compared.
     if (prevIndex <= server.commit) {
       if (present !== null) return contradicted(server, from);
     } else return reject(server, from, message);
@@ -53,22 +55,22 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   const next = entries[added];
   if (next !== undefined) {
     if (next.index <= server.commit) return contradicted(server, from);
-    // Only a conflict truncates: a late append that is merely shorter says nothing of what follows it.
+    // Truncate only on a conflict: a stale, shorter append says nothing about later entries.
     if (next.index <= log.lastIndex) truncateLog(server, next.index);
     appendToLog(server, entries.slice(added));
   }
   const match = prevIndex + entries.length;
-  // Beyond `match` this log may hold what the leader's does not.
+  // Entries beyond `match` may differ from the leader's.
   advanceCommit(server, Math.min(commit, match));
-  // The leader was told of all this when it came.
+  // A commit notice needs no reply: the entries are acknowledged separately.
   if (message.notice === true && entries.length === 0) return;
   sendOnceDurable(server, from, { type: 'appendReply', term: server.term, match });
 }
 
 export function onHeartbeat(server: Server, from: NodeId, { commit, round }: MessageOf<'heartbeat'>): void {
   if (!follow(server, from)) return;
-  // It holds for what this disk has acknowledged, and some of that may be lost: nothing follows from it.
-  // The end of the log alone would not tell, for what stands there may be what a lost write removed.
+  // `commit` relies on our earlier acknowledgements, which a damaged log may no longer honour. Checking the
+  // last index is not enough, since a lost write may have truncated the entries now there.
   if (!isDamaged(server) && commit <= server.log.lastIndex) advanceCommit(server, commit);
   const { term, behind } = server;
   const patient = !mayVote(server);
@@ -76,7 +78,7 @@ export function onHeartbeat(server: Server, from: NodeId, { commit, round }: Mes
   send(server, from, { type: 'heartbeatReply', term, round, ...state });
 }
 
-/** How many of the entries are here already, or lie below memory and are therefore committed and equal. */
+/** Counts the leading entries that are already in the log, or compacted and therefore committed. */
 function firstNew({ log }: Server, entries: readonly Entry[]): number {
   const differs = entries.findIndex(
     ({ index, term }) => index >= log.baseIndex && log.termAt(index) !== term,

@@ -1,4 +1,4 @@
-/** Leaving office to a chosen successor, going away and coming back. */
+/** Leadership transfer, suspend and resume. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { Lone } from './testing/lone.ts';
@@ -20,8 +20,8 @@ const propose = (lone: Lone) =>
 const told = (lone: Lone) =>
   lone.sent().flatMap(({ to, message }) => (message.type === 'timeoutNow' ? [to] : []));
 
-describe('a transfer', () => {
-  it('takes a round of messages: the successor leads, and no time has passed (dissertation §3.10)', () => {
+describe("leadership transfer", () => {
+  it("completes without any tick passing (dissertation §3.10)", () => {
     const cluster = new Cluster({ size: 3 });
     const first = cluster.electThis('n1');
     const { term } = first.view;
@@ -33,7 +33,7 @@ describe('a transfer', () => {
     expect(cluster.checker.committed.filter(({ payload }) => payload.kind === 'command')).toHaveLength(5);
   });
 
-  it('waits until the successor has everything on its disk (edge case 23)', () => {
+  it("waits until the target has acknowledged the whole log", () => {
     const lone = leader();
     propose(lone);
     lone.step({ type: 'transfer', to: 'c' });
@@ -44,7 +44,7 @@ describe('a transfer', () => {
     expect(told(lone)).toEqual(['c']);
   });
 
-  it('does not take what is merely sent for acknowledged: the successor syncs first (edge case 23)', () => {
+  it("waits for the target to sync the entries it received", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.write('n1');
@@ -56,7 +56,7 @@ describe('a transfer', () => {
     expect(cluster.node('n2').leads).toBe(true);
   });
 
-  it('refuses proposals and reads meanwhile, its own and those of others (edge case 23)', () => {
+  it("rejects proposals and both local and forwarded reads while in progress", () => {
     const lone = leader();
     lone.step({ type: 'transfer', to: 'c' });
     expect(lone.view.transferringTo).toBe('c');
@@ -74,7 +74,7 @@ describe('a transfer', () => {
     });
   });
 
-  it('to a dead node is given up after an election timeout, and all goes on (edge case 23)', () => {
+  it("to a dead node is aborted after an election timeout", () => {
     const lone = leader();
     propose(lone);
     lone.step({ type: 'transfer', to: 'c' });
@@ -93,7 +93,7 @@ describe('a transfer', () => {
     expect(told(lone)).toEqual([]);
   });
 
-  it('asked for twice is one, and is given up no later', () => {
+  it("is not extended by a repeated request", () => {
     const lone = leader();
     lone.step({ type: 'transfer', to: 'c' });
     for (let tick = 0; tick < 10; tick++) {
@@ -104,7 +104,7 @@ describe('a transfer', () => {
     expect(lone.view.transferringTo).toBeNull();
   });
 
-  it('may go to another on second thoughts', () => {
+  it("can be redirected to another target", () => {
     const lone = leader();
     lone.step({ type: 'transfer', to: 'c' });
     lone.step({ type: 'transfer', to: 'b' });
@@ -112,19 +112,19 @@ describe('a transfer', () => {
     expect(told(lone)).toEqual(['b']);
   });
 
-  it.each(['a', 'l', 'x'])('to %s, itself or no voter, is none', (to) => {
+  it.each(['a', 'l', 'x'])("to %s (the leader or a non-voter) is ignored", (to) => {
     const lone = leader();
     lone.step({ type: 'transfer', to });
     expect(lone.view.transferringTo).toBeNull();
     expect(propose(lone)).toContainEqual(expect.objectContaining({ type: 'proposed' }));
   });
 
-  it('by a node that does not lead is none', () => {
+  it("is ignored on a follower", () => {
     const lone = new Lone();
     expect(lone.step({ type: 'transfer', to: 'b' })).toEqual([]);
   });
 
-  it('survives the loss of its message: it is said again with each heartbeat', () => {
+  it("resends a lost timeoutNow with the next heartbeat", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.transfer('n1', 'n2');
@@ -134,7 +134,7 @@ describe('a transfer', () => {
   });
 });
 
-describe('a node that is told to campaign', () => {
+describe("a node receiving timeoutNow", () => {
   const follower = (more: ConstructorParameters<typeof Lone>[0] = {}) => {
     const lone = new Lone({ term: 1, ...more });
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -144,7 +144,7 @@ describe('a node that is told to campaign', () => {
   };
   const tell = (lone: Lone, from: NodeId = 'b', term = 1) => lone.receive(from, { type: 'timeoutNow', term });
 
-  it('asks for votes at once, without a pre-vote, and says why (edge case 23)', () => {
+  it("skips the pre-vote and requests votes with the transfer flag", () => {
     const lone = follower();
     tell(lone);
     expect(lone.sent()).toEqual([]);
@@ -155,7 +155,7 @@ describe('a node that is told to campaign', () => {
     ]);
   });
 
-  it('twice does it once: the second is of a term that is over (edge case 23)', () => {
+  it("ignores duplicates", () => {
     const lone = follower();
     tell(lone);
     tell(lone);
@@ -176,16 +176,16 @@ describe('a node that is told to campaign', () => {
     ],
     ['removed', follower({ voters: ['b', 'c'] }), 'b', 1],
     ['damaged', follower({ damaged: true }), 'b', 1],
-    ['told by somebody who does not lead', follower(), 'c', 1],
-    ['told by the leader of an earlier term', follower(), 'b', 0],
-  ])('does not where it is %s (edge case 23)', (_, lone, from, term) => {
+    ['asked by a non-leader', follower(), 'c', 1],
+    ['asked by the leader of an earlier term', follower(), 'b', 0],
+  ])("does not campaign if it is %s", (_, lone, from, term) => {
     tell(lone, from, term);
     lone.sync();
     expect(lone.view).toMatchObject({ role: 'follower', term: 1, leader: 'b' });
     expect(lone.sent()).toEqual([]);
   });
 
-  it('is voted for though a leader is heard, by followers and by that leader (edge cases 13 and 23)', () => {
+  it("gets votes from the active leader and its followers", () => {
     const vote = { type: 'vote', term: 2, lastIndex: 9, lastTerm: 1, transfer: true } as const;
     const lone = follower();
     lone.receive('c', { ...vote, transfer: false });
@@ -198,15 +198,15 @@ describe('a node that is told to campaign', () => {
     expect(leading.view).toMatchObject({ role: 'follower', term: term + 1, vote: 'c' });
   });
 
-  it('is not voted for with a shorter log', () => {
+  it("gets no vote if its log is shorter", () => {
     const lone = follower({ terms: [1, 1] });
     lone.receive('c', { type: 'vote', term: 2, lastIndex: 1, lastTerm: 1, transfer: true });
     expect(lone.view).toMatchObject({ term: 2, vote: null });
   });
 });
 
-describe('before it sleeps', () => {
-  it('a leader steps down at once, and its reads fail instead of hanging', () => {
+describe("before suspending", () => {
+  it("a leader steps down immediately and fails pending reads", () => {
     const lone = leader();
     lone.step({ type: 'read', ref: 4 });
     const effects = lone.step({ type: 'stepDown' });
@@ -216,7 +216,7 @@ describe('before it sleeps', () => {
     );
   });
 
-  it('a candidate does not win while it is away', () => {
+  it("a candidate abandons its campaign", () => {
     const lone = new Lone();
     lone.ticks(20);
     expect(lone.view.role).toBe('preCandidate');
@@ -225,7 +225,7 @@ describe('before it sleeps', () => {
     expect(lone.view).toMatchObject({ role: 'follower', term: 0 });
   });
 
-  it('a follower has nothing to do', () => {
+  it("a follower does nothing", () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     expect(lone.step({ type: 'stepDown' })).toEqual([]);
@@ -233,7 +233,7 @@ describe('before it sleeps', () => {
   });
 });
 
-describe('a node that woke', () => {
+describe("a resumed node", () => {
   const slept = () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -243,7 +243,7 @@ describe('a node that woke', () => {
     return lone;
   };
 
-  it('listens for a whole election timeout before it asks (edge case 26)', () => {
+  it("waits a full election timeout before campaigning", () => {
     const lone = slept();
     lone.step({ type: 'listen' });
     expect(lone.view).toMatchObject({ leader: 'b', term: 1 });
@@ -253,7 +253,7 @@ describe('a node that woke', () => {
     expect(lone.view.role).toBe('preCandidate');
   });
 
-  it('does so even where its connections turn out to be closed (edge case 26)', () => {
+  it("waits even if its connections have closed", () => {
     const lone = slept();
     lone.step({ type: 'listen' });
     lone.step({ type: 'disconnected', peer: 'b' });
@@ -264,7 +264,7 @@ describe('a node that woke', () => {
     expect(lone.view.role).toBe('preCandidate');
   });
 
-  it('is as quick as any other again once it heard a leader', () => {
+  it("reacts quickly to a disconnect again after hearing from a leader", () => {
     const lone = slept();
     lone.step({ type: 'listen' });
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 2 });
@@ -273,7 +273,7 @@ describe('a node that woke', () => {
     expect(lone.view.role).toBe('preCandidate');
   });
 
-  it('leads no longer', () => {
+  it("steps down if it was leader", () => {
     const lone = leader();
     lone.step({ type: 'listen' });
     expect(lone.view).toMatchObject({ role: 'follower', leader: null });

@@ -1,4 +1,7 @@
-/** Leader: leaving office to a chosen successor (dissertation §3.10), or because it votes no longer (§4.2.2). */
+/**
+ * Leader: transfers leadership on request (dissertation §3.10) or after being removed from the voters
+ * (§4.2.2).
+ */
 import { isVoter } from './configuration.ts';
 import { becomeFollower } from './roles.ts';
 import {
@@ -11,7 +14,7 @@ import {
 } from './server.ts';
 import type { NodeId } from './types.ts';
 
-/** The driver wants this voter to lead. */
+/** Starts transferring leadership to voter `to`. */
 export function transfer(server: Server, to: NodeId): void {
   const { leading, id, options } = server;
   if (leading === null || to === id || !configuration(server).voters.includes(to)) return;
@@ -19,45 +22,50 @@ export function transfer(server: Server, to: NodeId): void {
   leading.handover = { to, ticksLeft: options.electionTicks, told: false };
 }
 
-/** A successor that does not take over within an election timeout is given up. */
+/** Aborts a transfer that has not completed within an election timeout. */
 export function tickHandover(leading: Leading): void {
   if (leading.handover === null) return;
   leading.handover.ticksLeft -= 1;
   if (leading.handover.ticksLeft <= 0) leading.handover = null;
 }
 
-/** Whether this leader takes nothing new, so that its successor can have all that there is. */
+/** While true, the leader rejects proposals so that its successor can catch up. */
 export function isHandingOver(server: Server): boolean {
   const { leading, id } = server;
   return leading !== null && (leading.handover !== null || !isVoter(configuration(server), id));
 }
 
-/** Ends each step: has the successor all, on its disk? May this leader go? */
+/**
+ * Runs after each step. Sends `timeoutNow` once the target has caught up, or steps down if this leader was
+ * removed.
+ */
 export function handOver(server: Server): void {
   const { leading, log } = server;
   if (leading === null) return;
   if (isOut(server)) return stepOut(server, leading);
   const { handover } = leading;
   if (handover === null || handover.told) return;
-  // Acknowledged is durable: it cannot forget what its candidacy claims.
+  // Acknowledged entries are durable, so the target cannot lose the log it campaigns with.
   if (leading.peers.get(handover.to)?.match !== log.lastIndex) return;
   handover.told = true;
   send(server, handover.to, { type: 'timeoutNow', term: server.term });
 }
 
-/** It replicates the configuration without itself until that is committed, and no longer. */
+/** A removed leader keeps replicating until its removal is committed. */
 function isOut(server: Server): boolean {
   if (isVoter(configuration(server), server.id)) return false;
   return isConfigurationCommitted(server) && hasCommittedInTerm(server);
 }
 
-/** Nothing was appended but that configuration and this term's no-op: of those who have both, one. */
+/**
+ * Only the configuration and this term's no-op were appended, so the most up-to-date voter has the whole log.
+ */
 function stepOut(server: Server, leading: Leading): void {
   send(server, furthest(server, leading), { type: 'timeoutNow', term: server.term });
   becomeFollower(server, server.term, null);
 }
 
-/** The voter, but for this one, that has most on its disk. */
+/** The other voter with the highest match index. */
 export function furthest(server: Server, leading: Leading): NodeId {
   const matchOf = (id: NodeId) => leading.peers.get(id)?.match ?? 0;
   return configuration(server).voters.reduce((a, b) => (matchOf(b) > matchOf(a) ? b : a));

@@ -7,7 +7,7 @@ const TIMING = { electionTicks: 10, heartbeatTicks: 1, learnerHeartbeatTicks: 3,
 
 const fallbackConfiguration = { voters: ['a', 'b'], outgoing: [], learners: ['c'] };
 
-/** n1 leads n2 and n3, and n4 and n5, which do not vote; everybody has everything. */
+/** n1 leads voters n2 and n3 and learners n4 and n5. All are up to date. */
 function led(): Cluster {
   const cluster = new Cluster({ size: 3, learners: 2, ...TIMING });
   cluster.electThis('n1');
@@ -18,8 +18,8 @@ function led(): Cluster {
 const heartbeats = (cluster: Cluster): readonly NodeId[] =>
   cluster.network.underWay.filter(({ message }) => message.type === 'heartbeat').map(({ to }) => to);
 
-describe('a heartbeat', () => {
-  /** How often n2 to n5 are sent one within 30 ticks. */
+describe("heartbeats", () => {
+  /** Counts the heartbeats sent to n2 to n5 in 30 ticks. */
   function sentIn30(cluster: Cluster, stuck: NodeId | null = null): readonly number[] {
     const met: NodeId[] = [];
     for (let tick = 0; tick < 30; tick++) {
@@ -30,19 +30,19 @@ describe('a heartbeat', () => {
     return ['n2', 'n3', 'n4', 'n5'].map((id) => met.filter((to) => to === id).length);
   }
 
-  it('goes to voters as often as elections need it, and to learners that have everything rarely', () => {
+  it("go to voters frequently and to up-to-date learners rarely", () => {
     const cluster = led();
     cluster.run(30);
-    // Every other tick; and once when learners are due, which takes everybody along.
+    // Every other tick, plus one extra round when the learners are due.
     expect(sentIn30(cluster)).toEqual([16, 16, 2, 2]);
     cluster.write('n1');
     cluster.settle();
-    // Every one again, for an election timeout behind the last change.
+    // Every tick again for an election timeout after the last write.
     const [one = 0, other = 0] = sentIn30(cluster);
     expect([one, other]).toEqual([21, 21]);
   });
 
-  it('is due at the end of the ticks that pass together, and never within them', () => {
+  it("fall due only on the last tick of a batch", () => {
     const timing = {
       electionTicks: 25,
       heartbeatTicks: 5,
@@ -66,7 +66,7 @@ describe('a heartbeat', () => {
     expect([...together]).toEqual(expect.arrayContaining([5, 10]));
   });
 
-  it('goes to all voters as often as ever while one of them does not answer, and always where only one other votes', () => {
+  it("stay at full rate if a voter is unresponsive or there is only one other voter", () => {
     const cluster = led();
     cluster.run(30);
     let sent = 0;
@@ -89,14 +89,14 @@ describe('a heartbeat', () => {
     expect(toOther).toBe(30);
   });
 
-  it('goes more often to a learner that lacks something', () => {
+  it("go to a lagging learner more often", () => {
     const cluster = led();
     cluster.run(15);
     cluster.write('n1');
     expect(sentIn30(cluster, 'n5').slice(2)).toEqual([3, 10]);
   });
 
-  it('follows the last change to a learner soon: it may not have heard that it counts', () => {
+  it("reach learners soon after the last write, in case the commit notice was lost", () => {
     const cluster = led();
     cluster.run(15);
     cluster.write('n1');
@@ -104,7 +104,7 @@ describe('a heartbeat', () => {
     expect(sentIn30(cluster).slice(2)).toEqual([3, 3]);
   });
 
-  it('goes to learners also while one read after the other is confirmed', () => {
+  it("reach learners during continuous reads", () => {
     const cluster = led();
     const met: NodeId[] = [];
     for (let tick = 0; tick < 30; tick++) {
@@ -117,7 +117,7 @@ describe('a heartbeat', () => {
     expect(met).toContain('n4');
   });
 
-  it('goes more often to a learner that has not confirmed its longer timeout', () => {
+  it("go more often to a learner that has not confirmed its longer timeout", () => {
     const lone = new Lone({ fallbackConfiguration, learnerHeartbeatTicks: 4, restHeartbeatTicks: 20 }).lead();
     const { term, lastIndex } = lone.view;
     lone.sync();
@@ -138,7 +138,7 @@ describe('a heartbeat', () => {
     expect(toLearner({ patient: true })).toBe(1);
   });
 
-  it('that confirms a read is asked of voters alone: nobody else counts', () => {
+  it("that confirm a read go only to voters", () => {
     const cluster = led();
     const ref = cluster.read('n1');
     expect(new Set(heartbeats(cluster))).toEqual(new Set(['n2', 'n3']));
@@ -146,7 +146,7 @@ describe('a heartbeat', () => {
     expect(cluster.clients.readAt.has(ref)).toBe(true);
   });
 
-  it('keeps learners from giving up their leader', () => {
+  it("keep learners from timing out", () => {
     const cluster = led();
     cluster.run(200);
     expect(cluster.nodes.map(({ view }) => [view.leader, view.term])).toEqual(Array(5).fill(['n1', 1]));

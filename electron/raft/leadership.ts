@@ -1,4 +1,4 @@
-/** Taking office, holding it and what only its holder does: appending (Raft §5.2, §5.3, §8). */
+/** Becoming leader, the leader's tick, and proposals (Raft §5.2, §5.3, §8). */
 import { append, meetPeers } from './appending.ts';
 import { isHandingOver, tickHandover } from './handover.ts';
 import { hearsQuorum, tickHeartbeats } from './heartbeat.ts';
@@ -15,7 +15,7 @@ import type { Input, NodeId } from './types.ts';
 
 type Propose = Extract<Input, { type: 'propose' }>;
 
-/** Elected: announces itself with a no-op, without which nothing of earlier terms can be committed. */
+/** Becomes leader and appends a no-op, which lets entries of earlier terms commit. */
 export function becomeLeader(server: Server): void {
   const { log, commit } = server;
   const uncommitted = log.between(commit + 1, log.lastIndex);
@@ -38,7 +38,6 @@ export function becomeLeader(server: Server): void {
   append(server, [{ kind: 'noop' }]);
 }
 
-/** A leader's unit of time. */
 export function tickLeader(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
@@ -56,15 +55,14 @@ export function tickLeader(server: Server): void {
 }
 
 /**
- * The driver wants these appended. Says `proposed` or `notProposed`.
- *
- * @throws InvariantError for a configuration, which only `reconfigure` may change
+ * Appends the payloads and emits `proposed`, or emits `notProposed`.
+ * @throws InvariantError for a configuration payload; use `reconfigure` instead
  */
 export function propose(server: Server, { ref, payloads, askers = [] }: Propose): void {
   const { leading, leader } = server;
   invariant(
     payloads.every(({ kind }) => kind !== 'configuration'),
-    'a configuration is not proposed but changed',
+    'configurations must be changed with reconfigure',
   );
   if (leading === null) return say(server, { type: 'notProposed', ref, reason: 'notLeader', leader });
   if (isHandingOver(server)) return say(server, { type: 'notProposed', ref, reason: 'transferring', leader });
@@ -76,7 +74,7 @@ export function propose(server: Server, { ref, payloads, askers = [] }: Propose)
   say(server, { type: 'proposed', ref, term: server.term, firstIndex, lastIndex });
 }
 
-/** What was under way to this peer is lost. */
+/** Treats all in-flight messages to this peer as lost. */
 export function peerDisconnected(server: Server, id: NodeId): void {
   const peer = server.leading?.peers.get(id);
   if (peer !== undefined) disconnected(peer);

@@ -1,15 +1,14 @@
 /**
- * The log in memory (Raft §5.3): entries after a base, which is (0, term 0) at first and moves up as
- * snapshots cover the beginning (Raft §7). Entries at and below `snapshot.index` may still be here
- * for followers that are a little late.
+ * The in-memory log (Raft §5.3). Holds the entries after a base, which starts at index 0, term 0 and advances
+ * with compaction (Raft §7). Entries up to `snapshot.index` may be retained for lagging followers.
  */
 import { InvariantError, invariant } from './invariant.ts';
 import type { Entry, Index, SnapshotMeta, Term } from './types.ts';
 
-/** Beyond its text, what an entry costs in memory and on the wire, roughly. */
+/** Approximate size of an entry without its data, in memory and on the wire. */
 const ENTRY_OVERHEAD_BYTES = 64;
 
-/** An estimate, which is enough for bounds: text counts one byte per UTF-16 unit. */
+/** Estimates an entry's size for use in limits, at one byte per UTF-16 code unit. */
 export function entryBytes({ payload }: Entry): number {
   switch (payload.kind) {
     case 'noop':
@@ -30,9 +29,8 @@ export class Log {
   #snapshot: SnapshotMeta | null;
 
   /**
-   * @param entries contiguous and after the snapshot; what the snapshot covers is skipped. A tail whose
-   *   terms fall below the snapshot's is left from before its installation (a crash came between) and
-   *   is skipped as well.
+   * @param entries contiguous entries. Those covered by the snapshot are skipped, as is a tail with a lower
+   * term than the snapshot, which a crash during installation can leave behind.
    * @throws InvariantError if they are not contiguous
    */
   constructor(snapshot: SnapshotMeta | null, entries: readonly Entry[]) {
@@ -46,7 +44,7 @@ export class Log {
   get snapshot(): SnapshotMeta | null {
     return this.#snapshot;
   }
-  /** Where memory begins: the term of this index is known, its entry is not here. */
+  /** The index just before the first entry in memory. Only its term is known. */
   get baseIndex(): Index {
     return this.#base.index;
   }
@@ -60,13 +58,13 @@ export class Log {
     return this.#entries.at(-1)?.term ?? this.#base.term;
   }
 
-  /** Null where the log does not reach, or no longer reaches. */
+  /** Returns null if the index is compacted or beyond the end. */
   termAt(index: Index): Term | null {
     if (index === this.#base.index) return this.#base.term;
     return this.#entries[index - this.firstIndex]?.term ?? null;
   }
 
-  /** The entries from `from` to `to`, both included. They must be in memory. */
+  /** Entries `from` to `to`, inclusive. They must be in memory. */
   between(from: Index, to: Index): readonly Entry[] {
     invariant(from >= this.firstIndex && to <= this.lastIndex, `entries ${from} to ${to} are not in memory`);
     const entries: Entry[] = [];
@@ -74,7 +72,7 @@ export class Log {
     return entries;
   }
 
-  /** Entries from `from` on, as many as fit into `maxBytes`, and at least one if there is one. */
+  /** Entries starting at `from`, up to `maxBytes`, but at least one if any exist. */
   upTo(from: Index, maxBytes: number): readonly Entry[] {
     invariant(from >= this.firstIndex, `entry ${from} is not in memory`);
     const entries: Entry[] = [];
@@ -88,15 +86,14 @@ export class Log {
   }
 
   /**
-   * The last index ≤ `index` whose term is ≤ `term`: beyond it, two logs of which one ends in
-   * (index, term) cannot agree (Raft §5.3, the optimization of fast rejection). Where the answer lies
-   * below memory, an index below the base.
+   * The last index ≤ `index` whose term is ≤ `term`. A log ending in (index, term) cannot match this one
+   * beyond it (fast backtracking, Raft §5.3). Returns an index below the base if that entry is compacted.
    */
   lastAtMost(index: Index, term: Term): Index {
     if (index < this.#base.index) return index;
     let low = this.#base.index - 1;
     let high = Math.min(index, this.lastIndex);
-    // Terms never fall along a log, so halving finds it.
+    // Terms never decrease along the log, so binary search works.
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);
       if ((this.termAt(middle) ?? Infinity) <= term) low = middle;
@@ -105,7 +102,7 @@ export class Log {
     return Math.max(0, low);
   }
 
-  /** @throws InvariantError unless they follow the log's end */
+  /** @throws InvariantError unless the entries directly follow the last one */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       invariant(entry.index === this.lastIndex + 1, `entry ${entry.index} does not follow ${this.lastIndex}`);
@@ -116,13 +113,13 @@ export class Log {
 
   /** Drops this index and all after it. */
   truncateFrom(index: Index): void {
-    invariant(index >= this.firstIndex, `cannot truncate at ${index}, memory begins at ${this.firstIndex}`);
+    invariant(index >= this.firstIndex, `cannot truncate at ${index}, first index is ${this.firstIndex}`);
     this.#entries.length = Math.min(this.#entries.length, index - this.firstIndex);
   }
 
-  /** Takes note of a newer snapshot and drops the entries up to `index`, which it covers. */
+  /** Records a newer snapshot and drops the entries up to `index`, which it must cover. */
   compact(snapshot: SnapshotMeta, index: Index): void {
-    invariant(this.termAt(snapshot.index) === snapshot.term, `snapshot ${snapshot.index} is not of this log`);
+    invariant(this.termAt(snapshot.index) === snapshot.term, `snapshot ${snapshot.index} does not match the log`);
     invariant(index <= snapshot.index, `snapshot ${snapshot.index} does not cover ${index}`);
     this.#snapshot = snapshot;
     const term = this.termAt(index);
@@ -131,7 +128,7 @@ export class Log {
     this.#base = { index, term };
   }
 
-  /** The lowest index behind which at most this much lies up to `to`, all of it in memory. */
+  /** The lowest index such that the entries after it, up to `to`, are in memory and within both limits. */
   backFrom(to: Index, { entries, bytes }: Readonly<{ entries: number; bytes: number }>): Index {
     const least = Math.max(this.#base.index, to - entries);
     let index = to;
@@ -142,7 +139,7 @@ export class Log {
     return index;
   }
 
-  /** Becomes the snapshot and nothing else. */
+  /** Replaces the whole log with the snapshot. */
   reset(snapshot: SnapshotMeta): void {
     this.#snapshot = snapshot;
     this.#base = { index: snapshot.index, term: snapshot.term };

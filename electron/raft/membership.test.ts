@@ -1,4 +1,3 @@
-/** Changing who takes part, one change at a time, through whatever happens meanwhile. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { Lone, type LoneOptions } from './testing/lone.ts';
@@ -34,8 +33,8 @@ const appended = (lone: Lone) =>
     effect.type === 'persist' ? effect.entries.filter(({ payload }) => payload.kind === 'configuration') : [],
   );
 
-describe('a change of voters', () => {
-  it('is in force, jointly, as soon as it is appended (Raft §6)', () => {
+describe("a voter change", () => {
+  it("enters the joint configuration as soon as it is appended (Raft §6)", () => {
     const lone = leader();
     const effects = change(lone, ['a', 'd', 'e'], { learners: ['b'] });
     expect(effects).toContainEqual({
@@ -55,7 +54,7 @@ describe('a change of voters', () => {
     expect(lone.sent().map(({ to }) => to)).toEqual(expect.arrayContaining(['d', 'e']));
   });
 
-  it('gives a learner that is to vote a whole timeout to answer: it was asked rarely before', () => {
+  it("gives a promoted learner a full election timeout to respond", () => {
     const lone = leader({
       fallbackConfiguration: { voters: ['a', 'b', 'c'], outgoing: [], learners: ['d'] },
     });
@@ -69,7 +68,7 @@ describe('a change of voters', () => {
     expect(lone.view.role).toBe('leader');
   });
 
-  it('is committed by a majority of each half, and then left by itself, with the same data', () => {
+  it("commits with both majorities, then leaves the joint configuration with the same data", () => {
     const lone = leader();
     change(lone, ['a', 'd', 'e']);
     lone.sync();
@@ -83,7 +82,7 @@ describe('a change of voters', () => {
       configurationCommitted: false,
     });
     lone.sync();
-    // Of before, and no longer asked.
+    // Outgoing voters no longer count.
     ack(lone, 'b');
     ack(lone, 'c');
     expect(lone.view.commit).toBe(2);
@@ -92,7 +91,7 @@ describe('a change of voters', () => {
     expect(appended(lone).map(({ payload }) => 'data' in payload && payload.data)).toEqual(['why', 'why']);
   });
 
-  it('is told to those that leave by the append that tells its commit, and then they are forgotten', () => {
+  it("notifies removed members of the commit, then stops tracking them", () => {
     const lone = leader();
     change(lone, ['a', 'b']);
     lone.sync();
@@ -109,7 +108,7 @@ describe('a change of voters', () => {
     expect(ack(lone, 'c').map(({ type }) => type)).toEqual(['dropped']);
   });
 
-  it('of a sole voter reaches three at once', () => {
+  it("can go from one voter to three in one step", () => {
     const cluster = new Cluster({ size: 1, learners: 2 });
     cluster.elect();
     cluster.write('n1', 5);
@@ -125,7 +124,7 @@ describe('a change of voters', () => {
     expect(cluster.leader!.view.commit).toBe(cluster.leader!.view.lastIndex);
   });
 
-  it('lets a read go that waited for voters who are asked no longer', () => {
+  it("releases a read that was waiting for removed voters", () => {
     const lone = leader({ voters: ['a', 'b'] });
     change(lone, ['a']);
     lone.sync();
@@ -137,7 +136,7 @@ describe('a change of voters', () => {
 });
 
 describe('learners', () => {
-  it('come and go by one entry, and never count (edge case 9)', () => {
+  it("are added and removed by a single entry and never count towards a quorum", () => {
     const lone = leader();
     change(lone, ['c', 'b', 'a'], { learners: ['d', 'e'] });
     expect(lone.view.configuration).toEqual({ voters: ['c', 'b', 'a'], outgoing: [], learners: ['d', 'e'] });
@@ -153,7 +152,7 @@ describe('learners', () => {
     expect([...lone.view.progress.keys()].sort()).toEqual(['b', 'c', 'e']);
   });
 
-  it('with an empty disk are brought all records, by snapshot where the log begins later', () => {
+  it("with an empty disk catch up by snapshot if the log is compacted", () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 0 });
     cluster.electThis('n1');
     cluster.write('n1', 20);
@@ -167,9 +166,9 @@ describe('learners', () => {
     expect(newcomer.view.configuration.learners).toEqual(['n4']);
   });
 
-  it('are sent what is written all the time in batches, the rarer the more of them there are', () => {
+  it("get continuous writes in batches, less often the more learners there are", () => {
     const sentIn40Ticks = (learners: number) => {
-      // No heartbeat comes meanwhile.
+      // No heartbeat falls within the test.
       const timing = { electionTicks: 100, heartbeatTicks: 50, learnerHeartbeatTicks: 50 };
       const cluster = new Cluster({ size: 3, learners, ...timing, maxAppendBytes: 10_000 });
       cluster.electThis('n1');
@@ -189,17 +188,17 @@ describe('learners', () => {
       expect(cluster.node('n4').machine.commands).toHaveLength(40);
       return sent.size;
     };
-    // Each change, and that it counts.
+    // One append and one commit notice per write.
     expect(sentIn40Ticks(5)).toBe(80);
-    // The first one likewise; then one message in five ticks.
+    // Two messages for the first write, then one every five ticks.
     expect(sentIn40Ticks(25)).toBe(2 + 7);
   });
 
-  it('are sent at once what they wait for themselves, changes and reads', () => {
+  it("get entries immediately if their own write or read is waiting", () => {
     const cluster = new Cluster({ size: 3, learners: 25 });
     cluster.electThis('n1');
     cluster.settle();
-    // Their turns are used up.
+    // Use up the learners' send quota.
     for (const count of [1, 2]) {
       cluster.write('n1', count);
       cluster.settle();
@@ -207,7 +206,7 @@ describe('learners', () => {
     const commandsOf = (id: NodeId) => cluster.node(id).machine.commands.length;
     expect(commandsOf('n4')).toBeLessThan(3);
     cluster.write('n1', 1, ['n4']);
-    // What others write meanwhile takes no turn away.
+    // Writes from other nodes must not delay it.
     cluster.write('n1');
     cluster.write('n1');
     cluster.settle();
@@ -222,7 +221,7 @@ describe('learners', () => {
     expect([commandsOf('n5'), commandsOf('n6')]).toEqual([6, fewer(6)]);
   });
 
-  it('promoted without knowing it vote for whoever knows, and do not campaign (edge case 18)', () => {
+  it("unaware of their promotion vote but do not campaign", () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
     cluster.electThis('n1');
     cluster.network.cutBoth('n1', 'n4');
@@ -240,12 +239,12 @@ describe('learners', () => {
   });
 });
 
-describe('a change is refused', () => {
-  it('where nobody leads who could make it', () => {
+describe("a membership change is rejected", () => {
+  it("on a follower", () => {
     expect(reasonOf(change(new Lone(), ['a', 'b', 'c']))).toEqual(['notLeader']);
   });
 
-  it('before an entry of the own term is committed (edge case 16)', () => {
+  it("until an entry of the current term is committed", () => {
     const lone = new Lone({ terms: [1, 1], commit: 2 }).lead();
     lone.sync();
     expect(reasonOf(change(lone, ['a', 'b']))).toEqual(['tooEarly']);
@@ -253,7 +252,7 @@ describe('a change is refused', () => {
     expect(reasonOf(change(lone, ['a', 'b']))).toContain('proposed');
   });
 
-  it('while another is in flight: before its joint entry is committed, and before the leaving one is', () => {
+  it("until both entries of the previous change are committed", () => {
     const lone = leader();
     change(lone, ['a', 'b']);
     expect(reasonOf(change(lone, ['a', 'c']))).toEqual(['changing']);
@@ -266,7 +265,7 @@ describe('a change is refused', () => {
     expect(reasonOf(change(lone, ['a', 'b'], { learners: ['d'] }))).toContain('proposed');
   });
 
-  it('where it was decided on another configuration', () => {
+  it("if it is based on a stale configuration", () => {
     const lone = leader();
     const basedOn = lone.view.configurationIndex;
     change(lone, ['a', 'b', 'c'], { learners: ['d'] });
@@ -275,7 +274,7 @@ describe('a change is refused', () => {
     expect(reasonOf(change(lone, ['a', 'b', 'c'], { learners: ['e'], basedOn }))).toEqual(['stale']);
   });
 
-  it('while the leader hands over, and while too much is uncommitted', () => {
+  it("during a leadership transfer or above the uncommitted limit", () => {
     const lone = leader({ maxUncommittedBytes: 100 });
     lone.step({ type: 'transfer', to: 'b' });
     expect(reasonOf(change(lone, ['a', 'b']))).toEqual(['transferring']);
@@ -285,21 +284,21 @@ describe('a change is refused', () => {
   });
 
   it.each<[string, NodeId[], NodeId[], string]>([
-    ['nobody would vote', [], ['a'], ''],
-    ['a voter is named twice', ['a', 'a'], [], ''],
-    ['a learner is named twice', ['a'], ['b', 'b'], ''],
-    ['somebody is to vote and to learn', ['a', 'b'], ['b'], ''],
+    ['there are no voters', [], ['a'], ''],
+    ['a voter is listed twice', ['a', 'a'], [], ''],
+    ['a learner is listed twice', ['a'], ['b', 'b'], ''],
+    ['a node is both voter and learner', ['a', 'b'], ['b'], ''],
     ['an id is empty', ['a', ''], [], ''],
     ['an id is too long for the wire', ['a', 'x'.repeat(65)], [], ''],
-    ['an id is no text that the wire takes', ['a', '\ud800'], [], ''],
-    ['there are too many', ['a'], Array.from({ length: 1_001 }, (_, n) => `n${n}`), ''],
-    ['its data is no text that the wire takes', ['a', 'b'], [], '\udfff'],
-  ])('where %s', (_, voters, learners, data) => {
+    ['an id is malformed Unicode', ['a', '\ud800'], [], ''],
+    ['there are too many members', ['a'], Array.from({ length: 1_001 }, (_, n) => `n${n}`), ''],
+    ['its data is malformed Unicode', ['a', 'b'], [], '\udfff'],
+  ])("if %s", (_, voters, learners, data) => {
     expect(reasonOf(change(leader(), voters, { learners, data }))).toEqual(['invalid']);
   });
 
-  it('so that two leaders cannot each find a majority without the other (edge case 16)', () => {
-    // S1 adds n5 alone; S2 would remove n1 among the others. Whoever comes second has to wait.
+  it("if it could give two leaders disjoint majorities", () => {
+    // n1 adds n5 while partitioned; n2 then tries to remove n1 and has to wait.
     const cluster = new Cluster({ size: 4, learners: 1 });
     cluster.electThis('n1');
     cluster.network.partition(['n1', 'n5'], ['n2', 'n3', 'n4']);
@@ -317,7 +316,7 @@ describe('a change is refused', () => {
     const early = cluster.reconfigure('n2', { voters: ['n2', 'n3', 'n4'] });
     expect(cluster.clients.reasons.get(early)).toBe('tooEarly');
     cluster.settle();
-    // Its no-op is with three of the four now, so n1 cannot win again with what it has.
+    // n2's no-op is now on three of four voters, so n1 cannot be re-elected.
     const later = cluster.reconfigure('n2', { voters: ['n2', 'n3', 'n4'] });
     expect(cluster.clients.changedAt.has(later)).toBe(true);
     cluster.restart('n1');
@@ -340,7 +339,7 @@ describe('a joint configuration', () => {
       granted: true,
     });
 
-  it('asks the voters of both halves, and needs a majority of each to be led (edge case 9)', () => {
+  it("requests votes from both halves and needs a majority of each", () => {
     const lone = inJoint();
     lone.ticks(20);
     expect(lone.sent().map(({ to }) => to)).toEqual(['d', 'e', 'b', 'c']);
@@ -364,7 +363,7 @@ describe('a joint configuration', () => {
     return lone;
   };
 
-  it('is led no longer once one half is silent for an election timeout (edge case 13)', () => {
+  it("makes the leader step down if one half is silent for an election timeout", () => {
     const lone = elected();
     for (let tick = 0; tick < 30 && lone.view.role === 'leader'; tick++) {
       for (const from of ['b', 'c'])
@@ -374,7 +373,7 @@ describe('a joint configuration', () => {
     expect(lone.view.role).toBe('follower');
   });
 
-  it('is read only as both halves confirm (edge case 24)', () => {
+  it("needs both halves to confirm a read", () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
     cluster.electThis('n1');
     cluster.reconfigure('n1', { voters: ['n1', 'n4', 'n5'] });
@@ -392,7 +391,7 @@ describe('a joint configuration', () => {
     expect(cluster.clients.readAt.has(ref)).toBe(true);
   });
 
-  it('is left by the next leader where the one that entered it is gone (edge case 22)', () => {
+  it("is completed by the next leader if the first crashes", () => {
     const cluster = new Cluster({ size: 3, learners: 2 });
     cluster.electThis('n1');
     cluster.reconfigure('n1', { voters: ['n3', 'n4', 'n5'] });
@@ -409,7 +408,7 @@ describe('a joint configuration', () => {
     });
   });
 
-  it('is left only once the next leader has committed an entry of its own term (edges 16 and 22)', () => {
+  it("is left only after the new leader commits an entry of its term", () => {
     const payload = { kind: 'configuration' as const, configuration: joint, data: 'why' };
     const hardState = { term: 1, vote: null, commit: 1 };
     const restored = { hardState, snapshot: null, entries: [{ index: 1, term: 1, payload }], damaged: false };
@@ -427,7 +426,7 @@ describe('a joint configuration', () => {
     expect(appended(lone).at(-1)?.payload).toMatchObject({ data: 'why' });
   });
 
-  it('that a snapshot brought is left as well, its data gone', () => {
+  it("restored from a snapshot is left with empty data", () => {
     const snapshot = { index: 5, term: 1, configuration: joint };
     const hardState = { term: 1, vote: null, commit: 5 };
     const lone = new Lone({ restored: { hardState, snapshot, entries: [], damaged: false } });
@@ -442,22 +441,22 @@ describe('a joint configuration', () => {
     ]);
   });
 
-  it('is left while the leader hands over, and after that was given up (edge case 22)', () => {
+  it("is left even during a leadership transfer", () => {
     const lone = leader();
     change(lone, ['a', 'b', 'd']);
     lone.step({ type: 'transfer', to: 'b' });
     lone.sync();
     for (const from of ['c', 'd']) ack(lone, from);
     expect(lone.view).toMatchObject({ transferringTo: 'b', configuration: { outgoing: [] }, lastIndex: 3 });
-    // What the successor must have is more now.
+    // The target now needs one more entry.
     ack(lone, 'b', 2);
     expect(lone.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(false);
     ack(lone, 'b', 3);
     expect(lone.sent().some(({ message }) => message.type === 'timeoutNow')).toBe(true);
   });
 
-  it('whose end lies on a voter of before alone is ended by that voter (dissertation §4.2.2, fig. 4.6)', () => {
-    // n2 may not lead without n1's vote, and n1's log is longer.
+  it("is completed by an outgoing voter if only it has the final entry (dissertation §4.2.2, fig. 4.6)", () => {
+    // n2 cannot win without n1's vote, and n1's log is longer.
     const cluster = new Cluster({ size: 1, learners: 1 });
     cluster.elect();
     cluster.reconfigure('n1', { voters: ['n2'], learners: ['n1'] });
@@ -475,8 +474,8 @@ describe('a joint configuration', () => {
   });
 });
 
-describe('a configuration that is truncated', () => {
-  it('is in force no longer: the one before is (edge case 17)', () => {
+describe("a truncated configuration", () => {
+  it("is rolled back to the previous one", () => {
     const cluster = new Cluster({ size: 3, learners: 1 });
     cluster.electThis('n1');
     cluster.isolate('n1');
@@ -495,7 +494,7 @@ describe('a configuration that is truncated', () => {
   });
 });
 
-describe('a leader that is to vote no longer', () => {
+describe("a leader removed from the voters", () => {
   const leaves = (learners: NodeId[] = []) => {
     const lone = leader();
     change(lone, ['b', 'c', 'd'], { learners });
@@ -507,7 +506,7 @@ describe('a leader that is to vote no longer', () => {
     return lone;
   };
 
-  it('leads until that is committed, without counting itself, then hands over and follows (edge case 19)', () => {
+  it("leads without counting itself until the change commits, then transfers leadership", () => {
     const lone = leaves();
     ack(lone, 'c');
     expect(lone.view).toMatchObject({ role: 'leader', commit: 2 });
@@ -524,8 +523,8 @@ describe('a leader that is to vote no longer', () => {
     });
   });
 
-  it('stays until an entry of its own term is committed where it was elected after all (edge cases 16 and 19)', () => {
-    // Its log says that it votes no longer; whether that is committed, its election has to settle.
+  it("stays until an entry of its term commits if it was elected after its removal", () => {
+    // The removal is in its log but not known to be committed.
     const voters = ['b', 'c', 'd'];
     const before: Configuration = { voters, outgoing: ['a', 'b', 'c'], learners: [] };
     const payload = {
@@ -546,9 +545,9 @@ describe('a leader that is to vote no longer', () => {
       lone.sync();
     }
     expect(lone.view).toMatchObject({ role: 'leader', lastIndex: 2, commit: 0 });
-    // They acknowledge what is of an earlier term alone: nothing follows from that.
+    // Acknowledging only an entry of an earlier term commits nothing.
     for (const from of ['b', 'c']) ack(lone, from, 1);
-    // A snapshot of it that was under way tells that it is committed.
+    // A snapshot that was still being stored shows that the entry is committed.
     lone.step({
       type: 'snapshotStored',
       snapshot: { index: 1, term: 1, configuration: payload.configuration },
@@ -559,13 +558,13 @@ describe('a leader that is to vote no longer', () => {
     expect(lone.sent().filter(({ message }) => message.type === 'timeoutNow')).toHaveLength(1);
   });
 
-  it('takes nothing new meanwhile, so that its successor has all (edge case 19)', () => {
+  it("rejects proposals so that its successor can catch up", () => {
     const lone = leaves();
     const refused = lone.step({ type: 'propose', ref: 1, payloads: [{ kind: 'noop' }] });
     expect(reasonOf(refused)).toEqual(['transferring']);
   });
 
-  it('never campaigns afterwards, learner or not (edge case 19)', () => {
+  it("never campaigns afterwards, even as a learner", () => {
     for (const learners of [[], ['a']]) {
       const lone = leaves(learners);
       for (const from of ['c', 'd']) ack(lone, from);
@@ -574,7 +573,7 @@ describe('a leader that is to vote no longer', () => {
     }
   });
 
-  it('is followed by another within a round of messages, with nothing lost (edge case 19)', () => {
+  it("is replaced without a timeout or lost entries", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     const commands = cluster.write('n1', 3);
@@ -597,7 +596,7 @@ describe('a removed node', () => {
     return cluster;
   };
 
-  it('that never heard of it keeps asking, and disturbs nobody (edge case 20)', () => {
+  it("unaware of its removal campaigns without disrupting the cluster", () => {
     const cluster = removed();
     const { term } = cluster.leader!.view;
     cluster.network.mend();
@@ -607,7 +606,7 @@ describe('a removed node', () => {
     expect(cluster.node('n4').view.role).not.toBe('leader');
   });
 
-  it('gets no office while the others have no leader either (edge case 20)', () => {
+  it("is not elected even if there is no leader", () => {
     const cluster = removed();
     cluster.crash('n1');
     cluster.network.mend();
@@ -615,7 +614,7 @@ describe('a removed node', () => {
     expect(cluster.leader?.id).toMatch(/n2|n3/);
   });
 
-  it('cannot claim to have been chosen: no voter, no transfer (edge cases 20 and 23)', () => {
+  it("cannot force an election with the transfer flag", () => {
     const cluster = removed();
     cluster.network.mend();
     const { view } = cluster.node('n2');
@@ -625,13 +624,13 @@ describe('a removed node', () => {
     expect(cluster.leader?.view).toMatchObject({ id: 'n1', term: view.term });
   });
 
-  it('whose disk was wiped, under its old id, makes nobody stop (edge case 21)', () => {
+  it("returning with a wiped disk and its old id does not crash the leader", () => {
     const lone = leader();
     for (let index = 0; index < 3; index++)
       lone.step({ type: 'propose', ref: index, payloads: [{ kind: 'noop' }] });
     lone.sync();
     ack(lone, 'b');
-    // It acknowledged all, and comes back with nothing.
+    // b acknowledged everything and comes back empty.
     lone.step({ type: 'disconnected', peer: 'b' });
     const { term, lastIndex } = lone.view;
     lone.receive('b', { type: 'appendReject', term, prevIndex: lastIndex, hintIndex: 0, hintTerm: 0 });
@@ -640,9 +639,9 @@ describe('a removed node', () => {
   });
 });
 
-describe('candidates that are not known here', () => {
-  it('get the vote that no majority can be had without (dissertation §4.1)', () => {
-    // n3 missed that n4 exists; n1, who knows, is gone; n4 has more than n2.
+describe("candidates missing from the local configuration", () => {
+  it("still get votes, which a quorum may depend on (dissertation §4.1)", () => {
+    // n3 does not know about n4, n1 is down, and n4's log is longer than n2's.
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.network.partition(['n3'], ['n1', 'n2']);

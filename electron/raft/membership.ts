@@ -1,6 +1,6 @@
 /**
- * Leader: changing who takes part (Raft §6, dissertation §4). Voters change by a joint configuration, which is
- * left as soon as it is committed; learners alone by a single entry. One change at a time.
+ * Leader: membership changes, one at a time (Raft §6, dissertation §4). Voter changes use a joint
+ * configuration, which is left as soon as it commits. Learner-only changes take a single entry.
  */
 import { append } from './appending.ts';
 import { isJoint, peersOf, sameIds } from './configuration.ts';
@@ -8,13 +8,13 @@ import { isHandingOver } from './handover.ts';
 import { hasCommittedInTerm, isConfigurationCommitted, type Leading, say, type Server } from './server.ts';
 import type { Configuration, Input, NodeId, NotProposed } from './types.ts';
 
-/** As the wire takes them: what it refuses must not come into a log. */
+/** The transport's limits. An entry that it would reject must never enter the log. */
 const MAX_ID = 64;
 const MAX_MEMBERS = 1_000;
 
 type Reconfigure = Extract<Input, { type: 'reconfigure' }>;
 
-/** The driver wants others to take part. Says `proposed` or `notProposed`. */
+/** Starts a membership change. Emits `proposed` or `notProposed`. */
 export function reconfigure(server: Server, change: Reconfigure): void {
   const { ref, voters, learners, data } = change;
   const reason = whyNot(server, change);
@@ -27,15 +27,18 @@ export function reconfigure(server: Server, change: Reconfigure): void {
   say(server, { type: 'proposed', ref, term: server.term, firstIndex: index, lastIndex: index });
 }
 
-/** A learner is rarely asked whether it is there; as a voter, which check-quorum counts on, it has yet to be. */
+/**
+ * Learners get few heartbeats, so a promoted one needs a fresh timeout before check-quorum counts it as
+ * silent.
+ */
 function giveTimeout({ leading }: Server, id: NodeId): void {
   const peer = leading?.peers.get(id);
   if (peer !== undefined) peer.silentTicks = 0;
 }
 
 /**
- * Ends each step: what follows for a leader from what is committed now, whoever began the change. A
- * transfer under way does not keep it from leaving a joint configuration.
+ * Runs after each step and acts on a committed configuration, even one proposed by an earlier leader. A
+ * leadership transfer does not delay leaving a joint configuration.
  */
 export function settleMembership(server: Server): void {
   const { leading, configurations } = server;
@@ -50,7 +53,7 @@ export function settleMembership(server: Server): void {
   }
 }
 
-/** Whoever left was told so, as far as it could be, by the append that told the commit. */
+/** Removed peers have already been sent the commit index, on a best-effort basis. */
 function forgetOthers({ id }: Server, leading: Leading, configuration: Configuration): void {
   const stay = new Set(peersOf(configuration, id));
   for (const peer of leading.peers.keys()) if (!stay.has(peer)) leading.peers.delete(peer);
@@ -62,7 +65,7 @@ function whyNot(server: Server, { basedOn, voters, learners, data }: Reconfigure
   if (!isLawful(voters, learners) || !data.isWellFormed()) return 'invalid';
   if (isHandingOver(server)) return 'transferring';
   if (isJoint(configurations.newest.configuration) || !isConfigurationCommitted(server)) return 'changing';
-  // Or two leaders' changes could each find a majority without the other's (dissertation §4.1).
+  // Otherwise changes by two leaders could commit with disjoint majorities (dissertation §4.1).
   if (!hasCommittedInTerm(server)) return 'tooEarly';
   if (basedOn !== configurations.newest.index) return 'stale';
   return leading.uncommittedBytes > options.maxUncommittedBytes ? 'busy' : null;

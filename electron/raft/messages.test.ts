@@ -1,4 +1,4 @@
-/** Whatever arrives, a node neither stops nor believes it. */
+/** Malformed or hostile messages must not crash or corrupt a node. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
@@ -17,7 +17,7 @@ function inRole(role: (typeof roles)[number]): Lone {
   return lone;
 }
 
-/** Hands over what no type allows, as the wire would. */
+/** Delivers an untyped value, as the network could. */
 const receive = (lone: Lone, message: unknown): readonly Effect[] => lone.receive('b', message as Message);
 
 function expectDropped(lone: Lone, message: unknown): void {
@@ -28,7 +28,7 @@ function expectDropped(lone: Lone, message: unknown): void {
 }
 
 describe.each(roles)('a %s', (role) => {
-  it.each(types)('drops a %s with nonsense in any field, and nothing else happens (edge case 39)', (type) => {
+  it.each(types)("drops a %s with an invalid field, without side effects", (type) => {
     const lone = inRole(role);
     const broken = wholeMessages[type].chain((message) =>
       fc
@@ -41,7 +41,7 @@ describe.each(roles)('a %s', (role) => {
     );
   });
 
-  it.each(types)('drops a %s without any one of its fields', (type) => {
+  it.each(types)("drops a %s with a missing field", (type) => {
     const lone = inRole(role);
     fc.assert(
       fc.property(wholeMessages[type], (message) => {
@@ -54,7 +54,7 @@ describe.each(roles)('a %s', (role) => {
     );
   });
 
-  it.each(types)('drops a %s of a term that no election can have led to', (type) => {
+  it.each(types)("drops a %s with an implausibly high term", (type) => {
     const lone = inRole(role);
     fc.assert(
       fc.property(wholeMessages[type], fc.integer({ min: 1, max: 2 ** 40 }), (message, beyond) =>
@@ -65,7 +65,7 @@ describe.each(roles)('a %s', (role) => {
     expectDropped(lone, { ...fc.sample(wholeMessages[type], 1)[0], term: Number.MAX_SAFE_INTEGER });
   });
 
-  it('takes a leader and a candidate that it does not know: they may be newer here than it is (dissertation §4.1)', () => {
+  it("accepts leaders and candidates missing from its configuration (dissertation §4.1)", () => {
     const lone = inRole(role);
     const { term } = lone.view;
     const heartbeat = { type: 'heartbeat', term: term + 1, commit: 0, round: 1 } as const;
@@ -78,12 +78,12 @@ describe.each(roles)('a %s', (role) => {
     expect(lone.view.vote).toBe('y');
   });
 
-  it('drops what is no message at all', () => {
+  it("drops values that are not messages", () => {
     const lone = inRole(role);
     fc.assert(fc.property(fc.oneof(fc.anything(), fc.object()), (message) => expectDropped(lone, message)));
   });
 
-  it('drops entries and snapshots with nonsense inside', () => {
+  it("drops malformed entries and snapshots", () => {
     const lone = inRole(role);
     const entry = { index: 4, term: 2, payload: { kind: 'command', data: 'x' } };
     const configuration = { voters: ['a'], outgoing: [] as string[], learners: [] as string[] };
@@ -116,7 +116,7 @@ describe.each(roles)('a %s', (role) => {
       });
   });
 
-  it('drops entries with a gap, with falling terms, or from a later term than their sender', () => {
+  it("drops entries with a gap, decreasing terms or a term above that of the sender", () => {
     const lone = inRole(role);
     const append = { type: 'append', term: 2, prevIndex: 3, prevTerm: 2, commit: 0 };
     const payload = { kind: 'noop' };
@@ -126,7 +126,7 @@ describe.each(roles)('a %s', (role) => {
     expectDropped(lone, { ...append, prevTerm: 3, entries: [] });
   });
 
-  it('takes nothing from strangers, and nothing under its own name', () => {
+  it("drops messages from non-members and from its own id", () => {
     const lone = inRole(role);
     const harmless = fc.oneof(
       ...types
@@ -143,7 +143,7 @@ describe.each(roles)('a %s', (role) => {
   });
 });
 
-describe('lies that are well-formed', () => {
+describe("well-formed but inconsistent messages", () => {
   const input: fc.Arbitrary<Input> = fc.oneof(
     {
       weight: 12,
@@ -177,13 +177,13 @@ describe('lies that are well-formed', () => {
     },
   );
 
-  it('in any order, from members that contradict each other and themselves, never stop a node', () => {
+  it("never crash a node, in any order", () => {
     fc.assert(
       fc.property(fc.array(input, { minLength: 10, maxLength: 60 }), fc.boolean(), (inputs, alone) => {
         const lone = new Lone({ terms: [1, 1, 2], electionTicks: 3, ...(alone ? { voters: ['a'] } : {}) });
         for (const each of inputs) {
           const effects = lone.step(each);
-          // A driver that does all it is asked at once.
+          // Act as a driver that completes every effect immediately.
           for (const effect of effects) {
             if (effect.type === 'persist') lone.sync();
             if (effect.type !== 'storeSnapshotChunk') continue;
@@ -198,8 +198,8 @@ describe('lies that are well-formed', () => {
   });
 });
 
-describe('numbers at their end (edge case 39)', () => {
-  it('nobody campaigns in a term whose successor is no safe integer', () => {
+describe("integer limits", () => {
+  it("does not campaign at the maximum term", () => {
     const lone = new Lone({ term: MAX_TERM });
     lone.ticks(100);
     expect(lone.view).toMatchObject({ term: MAX_TERM, role: 'follower' });
@@ -208,13 +208,13 @@ describe('numbers at their end (edge case 39)', () => {
     expect(lone.view).toMatchObject({ term: Number.MAX_SAFE_INTEGER, role: 'follower' });
   });
 
-  it('the last safe index is a count, the next one is not', () => {
+  it("accepts indexes up to MAX_SAFE_INTEGER only", () => {
     const heartbeat = { type: 'heartbeat', term: 1, round: 0 };
     expect(fault({ ...heartbeat, commit: Number.MAX_SAFE_INTEGER })).toBeNull();
     expect(fault({ ...heartbeat, commit: Number.MAX_SAFE_INTEGER + 1 })).not.toBeNull();
   });
 
-  it('an append at the end of all indexes stops nothing', () => {
+  it("survives an append at the maximum index", () => {
     const lone = new Lone();
     const prevIndex = Number.MAX_SAFE_INTEGER;
     lone.receive('b', { type: 'append', term: 1, prevIndex, prevTerm: 1, entries: [], commit: prevIndex });

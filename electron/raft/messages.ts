@@ -1,16 +1,15 @@
 /**
- * Is a message whole? Types end at the wire, so nothing in it is believed: a number may be NaN, a
- * fraction or text. What does not hold together is dropped before any rule sees it.
+ * Validates incoming messages. Types do not hold on the wire, where a number may be NaN, a fraction or a
+ * string. Malformed messages are dropped before they reach the Raft rules.
  */
 import type { Message, MessageOf, Term } from './types.ts';
 
-/** The last term that somebody may campaign from: the next one is still a safe integer. */
+/** Servers stop campaigning at this term, so that terms remain safe integers. */
 export const MAX_TERM: Term = Number.MAX_SAFE_INTEGER - 1;
 
 /**
- * How far a sender's term may lie above the own one. Each term is an election, and they come a few a second at
- * most, so this is months of nothing else. Without it a single wrong message could use up all terms, and
- * nobody could ever be elected again.
+ * How far a sender's term may exceed ours: months of continuous elections. Without this limit, one bad
+ * message could exhaust the terms and prevent all future elections.
  */
 export const MAX_TERM_STEP = 2 ** 24;
 
@@ -35,7 +34,7 @@ function isConfiguration(value: unknown): boolean {
   if (!isFields(value)) return false;
   const { voters, outgoing, learners } = value;
   if (!isIds(voters) || !isIds(outgoing) || !isIds(learners)) return false;
-  // One counted twice would make a majority out of fewer. Who was a voter may stay as a learner.
+  // A duplicate voter would let a minority form a quorum. An outgoing voter may also be a learner.
   return voters.length > 0 && isSet([...voters, ...learners]) && isSet(outgoing);
 }
 
@@ -63,7 +62,7 @@ function isSnapshot(value: unknown): boolean {
   );
 }
 
-/** A check for each field but `term`: one that is added to a message does not compile until it is checked. */
+/** A validator for each field except `term`. The type makes an unvalidated field a compile error. */
 const fields: {
   readonly [T in Message['type']]: Readonly<Record<Exclude<keyof MessageOf<T>, 'type' | 'term'>, Check>>;
 } = {
@@ -86,7 +85,7 @@ const shapes: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new 
   Object.entries(fields).map(([type, shape]) => [type, Object.entries<Check>(shape)]),
 );
 
-/** What is wrong with it, in words, or null. */
+/** Returns the reason the message is invalid, or null. */
 export function fault(message: unknown): string | null {
   if (!isFields(message)) return 'not a message';
   const shape = shapes.get(message['type']);
@@ -98,7 +97,7 @@ export function fault(message: unknown): string | null {
   return null;
 }
 
-/** Entries follow each other and `prevIndex`; terms do not fall and end at the sender's. */
+/** Entries must be contiguous from `prevIndex`, with non-decreasing terms no higher than the sender's. */
 function entriesFault({ entries, prevIndex, prevTerm, term }: Fields): string | null {
   if (!Array.isArray(entries) || !isCount(prevIndex) || !isCount(prevTerm) || !isCount(term))
     return 'not a message';

@@ -1,11 +1,10 @@
-/** Who has too much to apply: said by itself, minded by its leader. */
 import { expect, it } from 'vitest';
 import { Lone } from './testing/lone.ts';
 import type { Effect, Message } from './types.ts';
 
 const ELECTION_TICKS = 10;
 
-/** a leads b and c, which have everything. */
+/** a leads b and c, which are up to date. */
 function leader(): Lone {
   const lone = new Lone({ electionTicks: ELECTION_TICKS, voters: ['a', 'b', 'c'] }).lead();
   lone.sync();
@@ -26,7 +25,7 @@ let ref = 0;
 const propose = (lone: Lone): readonly Effect[] =>
   lone.step({ type: 'propose', ref: ++ref, payloads: [{ kind: 'command', data: `${ref}` }] });
 
-/** To whom entries went since this was last asked. */
+/** Recipients of entries since the last call. */
 const served = (lone: Lone) =>
   lone
     .sent()
@@ -35,7 +34,7 @@ const served = (lone: Lone) =>
 
 const busy = expect.objectContaining({ type: 'notProposed', reason: 'busy' }) as Effect;
 
-it('a follower says so with its heartbeat replies for as long as it holds, and acknowledges all the same', () => {
+it("a follower reports an apply backlog in heartbeat replies and still acknowledges appends", () => {
   const lone = new Lone({ terms: [1] });
   const answers = (): readonly Message[] => {
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -51,7 +50,7 @@ it('a follower says so with its heartbeat replies for as long as it holds, and a
   expect(answers()).toEqual([plain]);
 });
 
-it('such a follower is sent nothing while the others are enough, and then all that it lacks', () => {
+it("pauses a backlogged follower while the others form a quorum, then catches it up", () => {
   const lone = leader();
   reply(lone, 'b', { behind: true });
   propose(lone);
@@ -62,7 +61,7 @@ it('such a follower is sent nothing while the others are enough, and then all th
   expect(lone.view.progress.get('b')?.next).toBe(lone.view.lastIndex + 1);
 });
 
-it('where it is needed it is sent what there is, and nothing new is taken', () => {
+it("replicates to a backlogged follower that the quorum needs, but rejects proposals", () => {
   const lone = leader();
   reply(lone, 'b', { behind: true });
   propose(lone);
@@ -78,10 +77,10 @@ it('where it is needed it is sent what there is, and nothing new is taken', () =
   expect(propose(lone)).not.toContainEqual(busy);
 });
 
-it('one that is not brought up to date yet is not enough', () => {
+it("does not count a follower that is still being probed towards that quorum", () => {
   const lone = leader();
   reply(lone, 'b', { behind: true });
-  // Back after a moment, and where its log parts from the leader's is not known yet.
+  // c reconnects, and its match index is not known yet.
   lone.step({ type: 'disconnected', peer: 'c' });
   expect(propose(lone)).toEqual([busy]);
   reply(lone, 'c');
@@ -90,7 +89,7 @@ it('one that is not brought up to date yet is not enough', () => {
   expect(propose(lone)).not.toContainEqual(busy);
 });
 
-it('a leader that has too much to apply itself takes nothing new', () => {
+it("a backlogged leader rejects proposals", () => {
   const lone = leader();
   lone.step({ type: 'behind', behind: true });
   expect(propose(lone)).toEqual([busy]);
@@ -98,7 +97,7 @@ it('a leader that has too much to apply itself takes nothing new', () => {
   expect(propose(lone)).not.toContainEqual(busy);
 });
 
-it('a connection that closed leaves nothing of it', () => {
+it("clears the backlog flag on disconnect", () => {
   const lone = leader();
   reply(lone, 'b', { behind: true });
   lone.step({ type: 'disconnected', peer: 'b' });

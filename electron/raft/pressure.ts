@@ -1,25 +1,25 @@
 /**
- * Flow control by what is applied. A disk may take entries faster than the state machine does, and those in between lie in
- * memory. So whoever has more of them than it should hold says so with its next heartbeat reply: such a follower is sent
- * nothing more while the others are enough for a majority, and where it is needed, or is the leader itself, nothing new is
- * taken. What is on a disk is acknowledged all the same.
+ * Back-pressure from the state machine. The disk can accept entries faster than they are applied, and the
+ * backlog stays in memory. A follower with too large a backlog reports it in its heartbeat replies, and the
+ * leader pauses replication to it while the others form a quorum. If the quorum needs it, or the leader
+ * itself is behind, proposals are rejected. Durable entries are still acknowledged.
  */
 import { isQuorum, isVoter } from './configuration.ts';
 import type { PeerProgress } from './progress.ts';
 import { configuration, type Leading, type Server } from './server.ts';
 import type { NodeId } from './types.ts';
 
-/** Whether this peer is left alone until it has caught up with applying. */
+/** Whether replication to this peer is paused until it clears its apply backlog. */
 export function isSpared(server: Server, to: NodeId, { behind }: PeerProgress): boolean {
   const { leading } = server;
-  // Who is to lead next needs everything.
+  // A transfer target needs the whole log.
   if (!behind || leading === null || leading.handover?.to === to) return false;
   const known = configuration(server);
-  // Who is no member any more has little time left to hear of it.
+  // A removed member is never paused: it has little time left to learn of its removal.
   return isVoter(known, to) ? othersSuffice(server, leading) : known.learners.includes(to);
 }
 
-/** Whether what is proposed now would pile up on a node that it takes. */
+/** Whether new proposals would pile up on a node that the quorum needs. */
 export function isOverloaded(server: Server, leading: Leading): boolean {
   if (server.behind) return true;
   const known = configuration(server);
@@ -27,7 +27,7 @@ export function isOverloaded(server: Server, leading: Leading): boolean {
   return isAnyBehind && !othersSuffice(server, leading);
 }
 
-/** Whether a majority keeps up without those that are behind: is heard, and acknowledges what it is sent. */
+/** Whether the responsive, replicating voters without a backlog form a quorum. */
 function othersSuffice(server: Server, { peers }: Leading): boolean {
   return isQuorum(configuration(server), (id) => {
     if (id === server.id) return true;

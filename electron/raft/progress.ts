@@ -1,56 +1,60 @@
-/** What a leader knows of one peer: how far its log is, and what is on the way to it. */
+/** The leader's view of one peer's replication progress. */
 import type { CoreOptions, Index, Progress, SnapshotMeta } from './types.ts';
 
-/** An append that is not acknowledged yet: its last index, and the bytes of its entries. */
+/** An unacknowledged append: its last index and the size of its entries. */
 export type InFlight = Readonly<{ last: Index; bytes: number }>;
 
 /** A snapshot that is being sent, one chunk at a time. */
 export type Transfer = {
   readonly snapshot: SnapshotMeta;
-  /** Of the chunk under way. */
+  /** Offset of the chunk in flight. */
   offset: number;
-  /** Ticks since that was last sent, and after how many it is sent again. */
+  /** Ticks since the chunk was last sent. It is resent at `timeoutTicks`. */
   quietTicks: number;
   timeoutTicks: number;
-  /** It was sent more than once. */
+  /** Whether the chunk has been resent. */
   isRepeated: boolean;
 };
 
 export type PeerProgress = {
   /**
-   * probe: where the logs part is being found, one append at a time. replicate: appends are pipelined.
-   * snapshot: what it needs next is no longer in memory.
+   * probe: searching for the last matching index, one append at a time.
+   * replicate: appends are pipelined.
+   * snapshot: the entries the peer needs are compacted.
    */
   state: Progress['state'];
-  /** Known to be on its disk. */
+  /** Highest index known to be on the peer's disk. */
   match: Index;
-  /** Sent next. */
+  /** Next index to send. */
   next: Index;
-  /** Ticks since it last answered as a follower of this term. */
+  /** Ticks since the peer last responded in this term. */
   silentTicks: number;
-  /** Ticks since its match moved or a probe was sent. */
+  /** Ticks since `match` advanced or a probe was sent. */
   waitedTicks: number;
-  /** replicate: the appends under way, oldest first. */
+  /** In `replicate`: unacknowledged appends, oldest first. */
   inflight: InFlight[];
-  /** probe: one is under way. */
+  /** In `probe`: whether a probe is in flight. */
   probing: boolean;
-  /** snapshot: what is being sent. */
+  /** In `snapshot`: the transfer in progress. */
   transfer: Transfer | null;
-  /** The highest heartbeat round it answered. */
+  /** Highest heartbeat round acknowledged. */
   ackedRound: number;
-  /** The highest commit index it was told. */
+  /** Highest commit index sent. */
   toldCommit: Index;
-  /** It said that it waits long for a word of its leader. */
+  /** The peer has confirmed that it uses the longer learner timeout. */
   patient: boolean;
-  /** It said that it has more to apply than it should hold. */
+  /** The peer has reported an apply backlog. */
   behind: boolean;
-  /** How often something was sent to it since learners last got what they lacked; once more for a learner that was kept waiting for that. */
+  /**
+   * Sends to this peer since the last learner batch, plus one if it is a learner that had to wait for that
+   * batch.
+   */
   turns: number;
-  /** Somebody there waits for the entries up to this one, and to hear that they count. */
+  /** Highest index a client of this peer is waiting to see committed. */
   awaits: Index;
 };
 
-/** A peer of which a new leader knows nothing; it guesses that the logs are equal (Raft §5.3). */
+/** Initial progress, which optimistically assumes that the logs match (Raft §5.3). */
 export function unknownPeer(next: Index): PeerProgress {
   return {
     state: 'probe',
@@ -91,7 +95,7 @@ export function becomeSnapshot(peer: PeerProgress, snapshot: SnapshotMeta, timeo
   peer.transfer = { snapshot, offset: 0, quietTicks: 0, timeoutTicks, isRepeated: false };
 }
 
-/** Whether another append may be on the way to it: bounded by count, for small ones, and by bytes, for large ones. */
+/** Whether the in-flight window, limited by both count and bytes, allows another append. */
 export function hasRoom(
   { inflight }: PeerProgress,
   { maxInflightAppends, maxInflightBytes }: CoreOptions,
@@ -100,7 +104,7 @@ export function hasRoom(
   return inflight.length < maxInflightAppends && bytes < maxInflightBytes;
 }
 
-/** Its disk holds everything up to `match`. Returns whether that was news. */
+/** Records that the peer has synced up to `match`. Returns whether its match index advanced. */
 export function acknowledged(peer: PeerProgress, match: Index): boolean {
   peer.inflight = peer.inflight.filter(({ last }) => last > match);
   peer.next = Math.max(peer.next, match + 1);
@@ -111,13 +115,13 @@ export function acknowledged(peer: PeerProgress, match: Index): boolean {
 }
 
 /**
- * The connection closed: what was under way is lost. Its match is forgotten too, so that a peer that
- * comes back with less on its disk (damage) can say so; a rejection below `match` counts as stale.
+ * In-flight messages are lost on disconnect. `match` is reset too: the peer may return with a damaged log,
+ * and a rejection below `match` would be ignored as stale.
  */
 export function disconnected(peer: PeerProgress): void {
   peer.match = 0;
   peer.toldCommit = 0;
-  // It may come back as a voter, or with less to do.
+  // The peer may return as a voter, or without its backlog.
   peer.patient = false;
   peer.behind = false;
   becomeProbe(peer, peer.next);

@@ -19,7 +19,7 @@ describe('a read on the leader', () => {
   const roundSent = (lone: Lone) =>
     Math.max(0, ...lone.sent().map(({ message }) => (message.type === 'heartbeat' ? message.round : 0)));
 
-  it('waits until an entry of its own term is committed (edge case 24)', () => {
+  it("waits until an entry of the current term is committed", () => {
     const lone = leader();
     lone.step({ type: 'read', ref: 1 });
     confirm(lone, 0);
@@ -30,7 +30,7 @@ describe('a read on the leader', () => {
     expect(answers(lone, 1)).toEqual([{ type: 'readable', ref: 1, index: 1 }]);
   });
 
-  it('is answered once a majority has answered a heartbeat sent after it was asked, not an earlier one', () => {
+  it("is confirmed only by a heartbeat round started after it", () => {
     const lone = leader();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
     lone.ticks(2);
@@ -45,7 +45,7 @@ describe('a read on the leader', () => {
     expect(answers(lone, 1)).toHaveLength(1);
   });
 
-  it('shares its round with the others that wait: many reads, few heartbeats', () => {
+  it("shares a heartbeat round with other pending reads", () => {
     const lone = leader();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
     lone.sent();
@@ -57,7 +57,7 @@ describe('a read on the leader', () => {
     expect(lone.said.filter((e) => e.type === 'send' && e.message.type === 'heartbeat')).toHaveLength(4);
   });
 
-  it('fails as soon as leadership is lost, instead of hanging (edge case 24)', () => {
+  it("fails as soon as leadership is lost", () => {
     const lone = leader();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
     lone.step({ type: 'read', ref: 1 });
@@ -69,7 +69,7 @@ describe('a read on the leader', () => {
     ]);
   });
 
-  it('on a node alone is answered at once', () => {
+  it("completes immediately on a single node", () => {
     const cluster = new Cluster({ size: 1 });
     cluster.elect();
     const ref = cluster.read('n1');
@@ -78,12 +78,12 @@ describe('a read on the leader', () => {
 });
 
 describe('a read on a follower', () => {
-  it('sees every write that was acknowledged anywhere before it was asked', () => {
+  it("sees every previously acknowledged write", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.run(3);
     cluster.write('n1', 5);
-    // Two of three have it; n3 does not know yet.
+    // Commit on two of three nodes, without n3.
     cluster.network.cutBoth('n1', 'n3');
     cluster.settle();
     cluster.network.mend();
@@ -93,7 +93,7 @@ describe('a read on a follower', () => {
     expect(cluster.clients.readAt.get(ref)).toBe(cluster.checker.committed.length);
   });
 
-  it('fails at once where no leader is known, and when the leader changes', () => {
+  it("fails immediately if no leader is known or the leader changes", () => {
     const lone = new Lone();
     lone.step({ type: 'read', ref: 1 });
     expect(answers(lone, 1)).toEqual([{ type: 'notReadable', ref: 1 }]);
@@ -103,7 +103,7 @@ describe('a read on a follower', () => {
     expect(answers(lone, 2)).toEqual([{ type: 'notReadable', ref: 2 }]);
   });
 
-  it('whose question or answer is lost fails after an election timeout, and a later answer answers nothing', () => {
+  it("fails after an election timeout and ignores a late reply", () => {
     const lone = new Lone();
     const heartbeat = { type: 'heartbeat', term: 1, commit: 0, round: 1 } as const;
     lone.receive('b', heartbeat);
@@ -119,7 +119,7 @@ describe('a read on a follower', () => {
     expect(answers(lone, 1)).toHaveLength(1);
   });
 
-  it('takes an index from its leader and from nobody else, and once', () => {
+  it("accepts one reply, and only from the leader", () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     lone.step({ type: 'read', ref: 1 });
@@ -132,7 +132,7 @@ describe('a read on a follower', () => {
     expect(answers(lone, 1)).toEqual([{ type: 'readable', ref: 1, index: 3 }]);
   });
 
-  it('does not take the answer to a question of its earlier life for its own', () => {
+  it("does not reuse request refs after a restart", () => {
     const ask = (seed: number) => {
       const lone = new Lone({ random: () => seed / 100 });
       lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
@@ -146,7 +146,7 @@ describe('a read on a follower', () => {
   });
 });
 
-describe('a deposed leader that knows nothing of it', () => {
+describe("a leader unaware that it was deposed", () => {
   const deposed = () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
@@ -161,7 +161,7 @@ describe('a deposed leader that knows nothing of it', () => {
     return { cluster, successor };
   };
 
-  it('answers no read, for nobody confirms it, however long its clock stood still (edge case 25)', () => {
+  it("serves no reads, even if its clock was stopped", () => {
     const { cluster } = deposed();
     const ref = cluster.read('n1');
     cluster.settle();
@@ -172,7 +172,7 @@ describe('a deposed leader that knows nothing of it', () => {
     expect(cluster.clients.counts.notReadable).toBe(1);
   });
 
-  it('fails the reads that waited there when it steps down by itself (edge case 24)', () => {
+  it("fails pending reads when it steps down", () => {
     const { cluster } = deposed();
     cluster.read('n1');
     cluster.run(cluster.electionTicks, ['n1']);

@@ -1,17 +1,17 @@
 /**
- * Linearizable reads without a log entry: ReadIndex (dissertation §6.4). The leader notes its commit
- * index, makes sure by a round of heartbeats that it still leads, and answers. Clocks are not asked:
- * a laptop's stands still while it sleeps.
+ * Linearizable reads without a log entry: ReadIndex (dissertation §6.4). The leader records its commit index,
+ * confirms its leadership with a heartbeat round, and replies. Leases are not used because a laptop's clock
+ * stops during sleep.
  */
 import { isQuorum } from './configuration.ts';
 import { sendHeartbeats } from './heartbeat.ts';
 import { configuration, hasCommittedInTerm, owe, type ReadOrigin, say, send, type Server } from './server.ts';
 import type { Index, NodeId } from './types.ts';
 
-/** Reads that wait on a leader at once; beyond it peers are told to ask again. */
+/** Maximum reads queued on the leader. Further reads from peers are rejected. */
 const MAX_WAITING = 10_000;
 
-/** The driver wants to read. */
+/** Handles a local read. */
 export function read(server: Server, ref: number): void {
   const { leading, leader } = server;
   if (leading !== null) {
@@ -25,7 +25,7 @@ export function read(server: Server, ref: number): void {
   } else say(server, { type: 'notReadable', ref });
 }
 
-/** A peer wants to read. */
+/** Handles a read forwarded by a peer. */
 export function onReadIndex(server: Server, from: NodeId, ref: number): void {
   const { leading } = server;
   if (leading === null || leading.handover !== null || leading.waitingReads.length >= MAX_WAITING)
@@ -42,8 +42,8 @@ export function onReadIndexReply(server: Server, from: NodeId, wireRef: number, 
 }
 
 /**
- * Begins to confirm the reads that wait, all in one round; those that come while a round is under way
- * wait for the next. A new leader knows what is committed only once an entry of its own term is.
+ * Starts one confirmation round for all queued reads; later ones wait for the next round. A new leader knows
+ * the commit index only after committing an entry of its own term.
  */
 export function startReads(server: Server): void {
   const { leading } = server;
@@ -56,7 +56,7 @@ export function startReads(server: Server): void {
   confirmReads(server);
 }
 
-/** Answers the reads under way if a majority has answered their round, or a later one. */
+/** Completes the current round's reads once a majority has acknowledged that round or a later one. */
 export function confirmReads(server: Server): void {
   const { leading } = server;
   if (leading === null || leading.confirming === null) return;
@@ -71,7 +71,7 @@ export function confirmReads(server: Server): void {
   startReads(server);
 }
 
-/** Leadership is lost: none of the reads here can be answered by this server. */
+/** Fails all pending reads when leadership is lost. */
 export function failReads(server: Server): void {
   const { leading } = server;
   if (leading === null) return;
@@ -79,13 +79,13 @@ export function failReads(server: Server): void {
     answer(server, origin, null);
 }
 
-/** The leader is another, or none: what was asked of the old one will not be answered. */
+/** Fails the reads forwarded to the previous leader. */
 export function failForwardedReads(server: Server): void {
   for (const { ref } of server.forwardedReads.values()) say(server, { type: 'notReadable', ref });
   server.forwardedReads.clear();
 }
 
-/** Question or answer may be lost: the driver asks again after an election timeout. */
+/** Fails forwarded reads after an election timeout, in case a message was lost. The driver retries. */
 export function tickForwardedReads(server: Server): void {
   for (const [wireRef, forwarded] of server.forwardedReads) {
     forwarded.ticksLeft -= 1;

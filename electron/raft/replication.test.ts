@@ -1,4 +1,3 @@
-/** Bringing every follower's log to the leader's. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { entries, Lone, type LoneOptions } from './testing/lone.ts';
@@ -6,8 +5,8 @@ import type { Message, Term } from './types.ts';
 
 const noop = { kind: 'noop' } as const;
 
-describe('a follower that takes an append', () => {
-  it('keeps what follows a late, shorter one, and acknowledges only what that carried (edge case 6)', () => {
+describe("a follower receiving an append", () => {
+  it("keeps later entries on a stale append and acknowledges only what it carried", () => {
     const lone = new Lone();
     const append = { type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 0 } as const;
     lone.receive('b', { ...append, entries: entries(1, 1, 1, 1, 1) });
@@ -18,7 +17,7 @@ describe('a follower that takes an append', () => {
     expect(lone.sent()).toEqual([{ to: 'b', message: { type: 'appendReply', term: 1, match: 2 } }]);
   });
 
-  it('answers a notice of what is committed only where it cannot follow it', () => {
+  it("replies to a commit notice only to reject it", () => {
     const lone = new Lone({ terms: [1, 1, 1] });
     const notice = { type: 'append', term: 1, prevTerm: 1, entries: [], notice: true } as const;
     lone.receive('b', { ...notice, prevIndex: 3, commit: 2 });
@@ -38,7 +37,7 @@ describe('a follower that takes an append', () => {
     expect(lone.view).toMatchObject({ lastIndex: 3, lastTerm: 2 });
   });
 
-  it('rejects what does not follow its log, and says where the two may still agree', () => {
+  it("rejects a mismatched append with a hint", () => {
     const lone = new Lone({ terms: [1, 1, 2, 2] });
     lone.receive('b', { type: 'append', term: 5, prevIndex: 9, prevTerm: 4, entries: [], commit: 0 });
     lone.receive('b', { type: 'append', term: 5, prevIndex: 4, prevTerm: 1, entries: [], commit: 0 });
@@ -48,7 +47,7 @@ describe('a follower that takes an append', () => {
     ]);
   });
 
-  it('accepts one that begins below its memory, for what is committed is equal everywhere', () => {
+  it("accepts an append that starts in the compacted prefix", () => {
     const snapshot = {
       index: 5,
       term: 2,
@@ -63,7 +62,7 @@ describe('a follower that takes an append', () => {
     expect(lone.sent()).toEqual([{ to: 'b', message: { type: 'appendReply', term: 3, match: 6 } }]);
   });
 
-  it('drops one that contradicts the end of its snapshot instead of failing on it', () => {
+  it("drops an append that conflicts with its snapshot", () => {
     const snapshot = {
       index: 5,
       term: 4,
@@ -84,7 +83,7 @@ describe('a follower that takes an append', () => {
   });
 });
 
-describe('answers that come late', () => {
+describe("stale replies", () => {
   const leader = () => {
     const lone = new Lone({ terms: [1, 1, 1] }).lead();
     lone.sync();
@@ -93,7 +92,7 @@ describe('answers that come late', () => {
     return lone;
   };
 
-  it('a rejection at or below what is matched changes nothing (edge case 8)', () => {
+  it("ignores a rejection at or below the match index", () => {
     const lone = leader();
     const { term, progress } = lone.view;
     for (const prevIndex of [1, 3, 4])
@@ -102,34 +101,34 @@ describe('answers that come late', () => {
     expect(lone.sent()).toEqual([]);
   });
 
-  it('an acknowledgement of more than was ever sent is dropped (edge case 8)', () => {
+  it("drops an acknowledgement beyond the last index", () => {
     const lone = leader();
     const effects = lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 99 });
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
     expect(lone.view.progress.get('b')?.match).toBe(4);
   });
 
-  it('an acknowledgement of an earlier term is of a log that may be gone, and is ignored (edge case 8)', () => {
+  it("ignores an acknowledgement from an earlier term", () => {
     const lone = leader();
     lone.receive('c', { type: 'appendReply', term: lone.view.term - 1, match: 4 });
     expect(lone.view.progress.get('c')?.match).toBe(0);
   });
 
-  it('an acknowledgement of less than is matched takes nothing back', () => {
+  it("never lowers the match index on an acknowledgement", () => {
     const lone = leader();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: 1 });
     expect(lone.view.progress.get('b')?.match).toBe(4);
   });
 });
 
-describe('logs that parted', () => {
+describe("divergent logs", () => {
   it.each<[string, Term[], Term[]]>([
     ['missing entries', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4]],
     ['extra entries of its own term', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]],
     ['a long tail of other terms', [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
     ['nothing', [1, 1, 1, 4, 4, 5, 5, 6, 6], []],
   ])(
-    'are one again in at most one rejection a term: a follower with %s (Raft fig. 7)',
+    "converge with at most one rejection per term for a follower with %s (Raft fig. 7)",
     (_what, mine, theirs) => {
       const leader = new Lone({ terms: mine, term: 7 }).lead();
       leader.sync();
@@ -151,7 +150,7 @@ describe('logs that parted', () => {
   );
 });
 
-describe('flow', () => {
+describe("flow control", () => {
   const replicating = (options: LoneOptions = {}) => {
     const lone = new Lone(options).lead();
     lone.sync();
@@ -166,7 +165,7 @@ describe('flow', () => {
       .sent()
       .flatMap(({ to: peer, message }) => (peer === to && message.type === 'append' ? [message] : []));
 
-  it('one append is under way while it is not known where the logs part, several afterwards', () => {
+  it("sends one append at a time while probing, then pipelines", () => {
     const lone = replicating();
     for (let i = 0; i < 3; i++) propose(lone);
     const sent = lone.sent().filter(({ message }) => message.type === 'append');
@@ -174,7 +173,7 @@ describe('flow', () => {
     expect(sent.filter(({ to }) => to === 'c')).toHaveLength(0);
   });
 
-  it('what is committed is told at once, or while more is under way with that, or with the next tick', () => {
+  it("sends the commit index immediately, or on the next tick if entries are in flight", () => {
     const lone = replicating();
     const acknowledge = (match: number) =>
       lone.receive('b', { type: 'appendReply', term: lone.view.term, match });
@@ -195,7 +194,7 @@ describe('flow', () => {
     expect(told()).toEqual([]);
   });
 
-  it('stops at a full window, and goes on where everything in it was lost (edge case 29)', () => {
+  it("pauses on a full window and recovers if the whole window is lost", () => {
     const cluster = new Cluster({ size: 2, maxInflightAppends: 4, maxAppendBytes: 1 });
     cluster.electThis('n1');
     cluster.run(4);
@@ -208,7 +207,7 @@ describe('flow', () => {
     expect(cluster.node('n1').view.progress.get('n2')?.state).toBe('replicate');
   });
 
-  it('stops as well where few but large entries are under way', () => {
+  it("also limits the window by bytes", () => {
     const lone = replicating({ maxInflightBytes: 250 });
     for (let i = 0; i < 8; i++) lone.step({ type: 'propose', ref: 1, payloads: [large] });
     expect(appends(lone, 'b')).toHaveLength(2);
@@ -216,13 +215,13 @@ describe('flow', () => {
     expect(appends(lone, 'b')).toHaveLength(1);
   });
 
-  it('only an acknowledgement frees the window: a doubled one frees nothing more (edge case 29)', () => {
+  it("does not free the window on a duplicate acknowledgement", () => {
     const lone = replicating();
     for (let i = 0; i < 8; i++) propose(lone);
     expect(appends(lone, 'b')).toHaveLength(4);
     const ack = { type: 'appendReply', term: lone.view.term, match: 2 } as const;
     lone.receive('b', ack);
-    // What did not fit into the window goes out as one.
+    // The entries that did not fit are sent in one append.
     expect(appends(lone, 'b')).toHaveLength(1);
     for (let i = 0; i < 3; i++) propose(lone);
     lone.receive('b', ack);
@@ -230,7 +229,7 @@ describe('flow', () => {
     expect(appends(lone, 'b')).toHaveLength(0);
   });
 
-  it('a peer that was probed while everything it needs was there replicates again without a new write (edge case 30)', () => {
+  it("returns an up-to-date peer from probe to replicate without a new write", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.run(5);
@@ -245,7 +244,7 @@ describe('flow', () => {
     expect(cluster.node('n1').view.lastIndex).toBe(lastIndex);
   });
 
-  it('a probe that is lost is sent again', () => {
+  it("resends a lost probe", () => {
     const cluster = new Cluster({ size: 2 });
     cluster.electThis('n1');
     cluster.disconnect('n1', 'n2');
@@ -255,7 +254,7 @@ describe('flow', () => {
     expect(cluster.node('n2').machine.commands).toHaveLength(1);
   });
 
-  it('a restarted follower learns what is committed without a new write', () => {
+  it("sends the commit index to a restarted follower without a new write", () => {
     const cluster = new Cluster({ size: 3 });
     cluster.electThis('n1');
     cluster.write('n1', 3);
@@ -267,8 +266,8 @@ describe('flow', () => {
   });
 });
 
-describe('the bound on what is uncommitted', () => {
-  it('refuses as busy beyond it, takes writes again after a commit, and never refuses a no-op (edge case 31)', () => {
+describe("the uncommitted size limit", () => {
+  it("rejects proposals as busy until a commit, but never the no-op of a new leader", () => {
     const lone = new Lone({ maxUncommittedBytes: 200 }).lead();
     lone.sync();
     const propose = () =>
@@ -278,7 +277,7 @@ describe('the bound on what is uncommitted', () => {
     lone.sync();
     lone.receive('b', { type: 'appendReply', term: lone.view.term, match: lone.view.lastIndex });
     expect(propose()).toContainEqual(expect.objectContaining({ type: 'proposed' }));
-    // Deposed with more than the bound uncommitted, and elected again: its no-op is appended all the same.
+    // Deposed while over the limit and re-elected: the no-op is still appended.
     propose();
     propose();
     lone.receive('c', { type: 'preVoteReply', term: lone.view.term + 1, granted: false });
@@ -288,7 +287,7 @@ describe('the bound on what is uncommitted', () => {
     expect(lone.view.lastIndex).toBe(lastIndex + 1);
   });
 
-  it('holds in a minority that goes on being asked, and is over once it is healed (edge case 31)', () => {
+  it("bounds the log of a partitioned leader and lifts once the partition heals", () => {
     const cluster = new Cluster({ size: 3, maxUncommittedBytes: 500 });
     cluster.electThis('n1');
     cluster.isolate('n1');

@@ -1,4 +1,4 @@
-/** Leader: bringing every peer's log to its own (Raft §5.3). */
+/** Leader: log replication (Raft §5.3). */
 import { commitByCounting } from './commit.ts';
 import { isMember, isSoleVoter, isVoter } from './configuration.ts';
 import { entryBytes } from './log.ts';
@@ -16,22 +16,25 @@ import { configuration, drop, hasCommittedInTerm, type Leading, send, type Serve
 import { startTransfer } from './snapshot-sending.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
-/** What was sent in this step, by what it follows: who lacks the same gets the same object, which is encoded once. */
+/**
+ * Appends built in this step, by kind and `prevIndex`. Peers at the same position share one object, which is
+ * encoded once.
+ */
 type Sent = Map<string, MessageOf<'append'>>;
 
-/** Whether something happened, or a tick has passed. */
+/** Whether an event or a tick triggered replication. */
 type When = 'at once' | 'with a tick';
 
-/** How often at most a learner is sent something from one batch to the next: a change at once, and that it counts. */
+/** Maximum sends to a learner between batches: one for an entry and one for its commit. */
 const TURNS = 2;
-/** A voter that was sent something so often since the last batch will be sent more soon. */
+/** After this many sends to a voter since the last batch, another is expected soon. */
 const BUSY_TURNS = 6;
-/** For each so many learners, a batch gathers what comes in within one more tick … */
+/** The batch interval grows by one tick for every this many learners. */
 const LEARNERS_A_TICK = 5;
-/** … up to so many ticks. */
+/** Upper limit of the batch interval. */
 const MAX_BATCH_TICKS = 10;
 
-/** Sends each peer what it lacks, as far as its window allows. */
+/** Sends each peer its missing entries, as far as its window allows. */
 export function replicate(server: Server, leading: Leading, when: When = 'at once'): void {
   const already: Sent = new Map();
   for (const [to, peer] of leading.peers) replicateTo(server, to, peer, already, when);
@@ -49,7 +52,7 @@ export function replicateTo(
       return;
     case 'probe':
       if (peer.probing || mustWaitForVoters(server, to)) return;
-      // Even with nothing to carry: the answer says where the logs part.
+      // Probe even without entries: the reply shows where the logs diverge.
       if (sendAppend(server, to, peer, 'entries', already) === null) return;
       peer.probing = true;
       peer.waitedTicks = 0;
@@ -63,7 +66,7 @@ export function replicateTo(
         peer.next = sent.last + 1;
         peer.inflight.push(sent);
       }
-      // Nothing to carry, but the commit index is news.
+      // No entries to send, but the commit index has advanced.
       if (isOwedCommit(server, peer) && (when === 'with a tick' || isToldAtOnce(server, to, peer)))
         sendAppend(server, to, peer, 'notice', already);
       if (peer.next !== next || peer.toldCommit !== toldCommit) peer.turns += 1;
@@ -72,26 +75,26 @@ export function replicateTo(
 }
 
 /**
- * A learner gets a term's first entry only once a majority of the voters has it. Were this leader lost before, the learner alone could
- * have the newest log. It never campaigns, and would refuse its vote to a voter that needs it by a configuration that was never committed.
- * Who is being removed does not wait: with that commit it is forgotten.
+ * A learner gets a term's first entry only once it is committed. If the leader failed earlier, the learner
+ * alone could have the newest log. It never campaigns, and would deny its vote to a voter that needs it under
+ * an uncommitted configuration. Peers being removed do not wait, since that commit drops them.
  */
 function mustWaitForVoters(server: Server, to: NodeId): boolean {
   const known = configuration(server);
   return !hasCommittedInTerm(server) && isMember(known, to) && !isVoter(known, to);
 }
 
-/** Whether it has what is committed, and was not told so. */
+/** Whether the peer was sent entries without being told that they are committed. */
 const isOwedCommit = ({ commit }: Server, { state, toldCommit, next }: PeerProgress) =>
   state === 'replicate' && toldCommit < Math.min(commit, next - 1);
 
-/** Whether there is anything that it was not sent. */
+/** Whether there are entries or a commit index to send. */
 const isOwed = (server: Server, peer: PeerProgress) =>
   (peer.state === 'replicate' && peer.next <= server.log.lastIndex) || isOwedCommit(server, peer);
 
 /**
- * While more is under way, or one change follows the other and nobody waits for them there, what comes next brings along what is
- * committed, or the next tick does. Who is removed has no next tick.
+ * The commit index waits for the next append or tick if more entries are in flight, or if writes are frequent
+ * and the peer has no client waiting. Removed peers get no next tick, so they are always notified now.
  */
 function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }: PeerProgress): boolean {
   if (server.log.lastIndex === server.commit && (turns < BUSY_TURNS || toldCommit < awaits)) return true;
@@ -99,9 +102,9 @@ function isToldAtOnce(server: Server, to: NodeId, { turns, toldCommit, awaits }:
 }
 
 /**
- * A unit of time. What learners were not sent at once goes out now and then, to all of them in the same messages, and the
- * more of them there are the rarer: in a shop of thirty they would else cost the leader several times what the majority
- * does. Voters are told with every tick what is committed, where nothing brought it along.
+ * Runs on each tick. Sends deferred entries to all learners in shared batches, less often the more learners
+ * there are; in a shop of thirty they would otherwise cost several times as much as the quorum. Also sends
+ * voters any outstanding commit index.
  */
 export function replicateRest(server: Server, leading: Leading): void {
   leading.batchElapsed += 1;
@@ -109,7 +112,8 @@ export function replicateRest(server: Server, leading: Leading): void {
   if (leading.batchElapsed >= ticks) {
     leading.batchElapsed = 0;
     for (const [to, peer] of leading.peers) {
-      // Changes keep coming, and each batch says what counts of the one before: a second turn would double the messages.
+      // Under continuous writes each batch carries the previous one's commit, so a second send would only
+      // double the messages.
       const wasKeptWaiting = hadItsTurns(server, to, peer) && isOwed(server, peer);
       peer.turns = wasKeptWaiting ? TURNS - 1 : 0;
     }
@@ -118,16 +122,21 @@ export function replicateRest(server: Server, leading: Leading): void {
     if (isOwed(server, peer)) return replicate(server, leading, 'with a tick');
 }
 
-/** Nobody counts on a learner's disk but a leader that votes alone. */
+/**
+ * Whether a learner must wait for the next batch. Never under a sole voter, which relies on the learners'
+ * disks.
+ */
 function hadItsTurns(server: Server, to: NodeId, { turns, awaits, toldCommit }: PeerProgress): boolean {
   const known = configuration(server);
   if (turns < TURNS || toldCommit < awaits || isVoter(known, to) || isSoleVoter(known, server.id))
     return false;
-  // Who is none any more has little time left to hear of it.
+  // A removed member is never throttled: it has little time left to learn of its removal.
   return known.learners.includes(to);
 }
 
-/** Counts, and lets everybody know what is committed. For when a match or the own disk moved. */
+/**
+ * Advances and broadcasts the commit index if possible. Call when a match index or the stable index changes.
+ */
 export function countAndCommit(server: Server): void {
   const { leading } = server;
   if (leading === null || !commitByCounting(server)) return;
@@ -141,13 +150,13 @@ export function onAppendReply(server: Server, from: NodeId, { match }: MessageOf
   if (match > server.log.lastIndex) return drop(server, from, 'acknowledges what was never sent');
   const news = acknowledged(peer, match);
   if (peer.state === 'probe') becomeReplicate(peer);
-  // It got there without the snapshot.
+  // The peer caught up without the snapshot.
   if (peer.state === 'snapshot' && peer.match >= server.log.baseIndex) becomeReplicate(peer);
   if (news) countAndCommit(server);
   replicateTo(server, from, peer);
 }
 
-/** Goes back to where the logs may still agree, in one step for each term that differs. */
+/** Backtracks to where the logs may match, skipping a whole term per rejection. */
 export function onAppendReject(server: Server, from: NodeId, reject: MessageOf<'appendReject'>): void {
   const peer = heard(server, from);
   if (peer === null) return;
@@ -155,7 +164,7 @@ export function onAppendReject(server: Server, from: NodeId, reject: MessageOf<'
   const stale =
     prevIndex <= peer.match ||
     peer.state === 'snapshot' ||
-    // Only the newest probe is under way.
+    // Only the latest probe counts.
     (peer.state === 'probe' && prevIndex !== peer.next - 1);
   if (stale) return;
   const agree = Math.min(prevIndex - 1, server.log.lastAtMost(hintIndex, hintTerm));
@@ -163,7 +172,7 @@ export function onAppendReject(server: Server, from: NodeId, reject: MessageOf<'
   replicateTo(server, from, peer);
 }
 
-/** Proof of life: the leader is confirmed, and sending goes on where everything under way was lost. */
+/** Confirms pending reads and resumes replication if all in-flight appends were lost. */
 export function onHeartbeatReply(server: Server, from: NodeId, reply: MessageOf<'heartbeatReply'>): void {
   const { round, patient, behind } = reply;
   const { leading } = server;
@@ -178,22 +187,27 @@ export function onHeartbeatReply(server: Server, from: NodeId, reply: MessageOf<
   const stuck = peer.waitedTicks >= server.options.heartbeatTicks;
   if (peer.state === 'probe' && stuck) peer.probing = false;
   if (peer.state === 'replicate' && stuck && peer.match < server.log.lastIndex) {
-    // Is the end of what was sent there? Its acknowledgement frees the window, its rejection says
-    // what is missing. Beside the window, which may be full.
+    // Send an empty append, bypassing the window, which may be full. An acknowledgement frees the window; a
+    // rejection shows what is missing.
     peer.waitedTicks = 0;
     sendAppend(server, from, peer, 'nothing');
   }
   replicateTo(server, from, peer);
 }
 
-/** Null: not a leader (any more), or not a peer. */
+/**
+ * Marks the peer as responsive and returns its progress, or null if this server is not leader or the peer is
+ * unknown.
+ */
 export function heard(server: Server, from: NodeId): PeerProgress | null {
   const peer = server.leading?.peers.get(from) ?? null;
   if (peer !== null) peer.silentTicks = 0;
   return peer;
 }
 
-/** Sends what comes next. Returns what is on the way now, or null: it is no longer in memory. */
+/**
+ * Sends the next append and returns it, or starts a snapshot and returns null if the entries are compacted.
+ */
 function sendAppend(
   server: Server,
   to: NodeId,

@@ -1,14 +1,14 @@
-/** Followers, and how every other role ends (Raft §5.1, §5.2). */
+/** Term changes and the transition to follower (Raft §5.1, §5.2). */
 import { invariant } from './invariant.ts';
 import { failForwardedReads, failReads } from './reads.ts';
 import { electionTimeout, type Server } from './server.ts';
 import type { NodeId, Term } from './types.ts';
 
-/** Steps down, or goes on to a newer term. A vote belongs to its term and is forgotten with it. */
+/** Steps down or moves to a higher term. A new term clears the vote. */
 export function becomeFollower(server: Server, term: Term, leader: NodeId | null): void {
   enterTerm(server, term);
   failReads(server);
-  // A leader that steps down listens for a whole timeout; a candidate's goes on where it was.
+  // A former leader waits a full timeout; a candidate's timer keeps running.
   if (server.leading !== null) resetTimer(server);
   server.leading = null;
   server.votes.clear();
@@ -16,7 +16,7 @@ export function becomeFollower(server: Server, term: Term, leader: NodeId | null
   setLeader(server, leader);
 }
 
-/** Terms only grow. */
+/** The term never decreases. */
 export function enterTerm(server: Server, term: Term): void {
   invariant(term >= server.term, `term ${term} after term ${server.term}`);
   if (term === server.term) return;
@@ -32,7 +32,7 @@ export function setLeader(server: Server, leader: NodeId | null): void {
   failForwardedReads(server);
 }
 
-/** A whole election timeout of waiting begins. */
+/** Starts a new randomised election timeout. */
 export function resetTimer(server: Server): void {
   server.elapsed = 0;
   server.timeout = electionTimeout(server.options);

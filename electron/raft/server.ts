@@ -1,7 +1,6 @@
 /**
- * The state of one server (Raft fig. 2) and the few things every module does with it: say an effect,
- * send, send once durable. The modules beside this one are the rules; each changes this state and
- * says effects.
+ * The state of one server (Raft fig. 2) and shared helpers to emit effects and send messages. The sibling
+ * modules implement the rules by mutating this state and emitting effects.
  */
 import { Configurations, isSoleVoter, isVoter } from './configuration.ts';
 import { Durability } from './durability.ts';
@@ -23,29 +22,29 @@ import type {
   Term,
 } from './types.ts';
 
-/** Who asked for a read index: `from` null is this node's own driver. */
+/** The requester of a read index. `from` is null for a local read. */
 export type ReadOrigin = Readonly<{ from: NodeId | null; ref: number }>;
 
-/** What a server keeps only while it leads. */
+/** State kept only while leader. */
 export type Leading = {
   readonly peers: Map<NodeId, PeerProgress>;
   heartbeatElapsed: number;
-  /** The same for heartbeats to learners. */
+  /** Ticks since the last heartbeat to busy learners. */
   learnerHeartbeatElapsed: number;
-  /** The same for heartbeats to learners at rest. */
+  /** Ticks since the last heartbeat to idle learners. */
   restHeartbeatElapsed: number;
-  /** Ticks since learners got what they lacked, all of them together. */
+  /** Ticks since the last learner batch. */
   batchElapsed: number;
-  /** Of the newest heartbeats sent. */
+  /** The latest heartbeat round. */
   round: number;
   uncommittedBytes: number;
-  /** Of the configuration in force when peers that left were last forgotten. */
+  /** Index of the last configuration for which removed peers were dropped. */
   settledConfiguration: Index;
-  /** Who is to lead next, and whether it was told to campaign since the last heartbeat. */
+  /** The leadership transfer in progress. `timeoutSent` is reset with each heartbeat. */
   handover: { readonly to: NodeId; ticksLeft: number; told: boolean } | null;
   /** Reads that have no index yet. */
   waitingReads: ReadOrigin[];
-  /** Reads that wait for a majority to confirm, by answering this round, that this is still the leader. */
+  /** Reads waiting for a majority to acknowledge this heartbeat round. */
   confirming: Readonly<{ index: Index; round: number; origins: readonly ReadOrigin[] }> | null;
 };
 
@@ -61,22 +60,22 @@ export type Server = {
   leader: NodeId | null;
   commit: Index;
   applied: Index;
-  /** Who granted this server its vote in this term; forgotten once it follows. */
+  /** Votes received in this term. Cleared on becoming a follower. */
   readonly votes: Set<NodeId>;
-  /** Who granted the pre-vote asked for last. */
+  /** Grants received for the latest pre-vote. */
   readonly preVotes: Set<NodeId>;
-  /** Ticks since the last campaign, granted vote or word from the leader, and when to campaign. */
+  /** Ticks since the last campaign, granted vote or leader message. The server campaigns at `timeout`. */
   elapsed: number;
   timeout: number;
-  /** Ticks since the leader was heard. */
+  /** Ticks since the last message from the leader. */
   sinceLeader: number;
-  /** Just woken: nothing makes the timeout shorter before a leader was heard, or it has passed. */
+  /** Set on resume. The timeout cannot be shortened until it expires or a leader makes contact. */
   listening: boolean;
   leading: Leading | null;
-  /** This node's reads that its leader was asked about, by the reference on the wire. */
+  /** Local reads forwarded to the leader, by wire ref. */
   readonly forwardedReads: Map<number, { readonly ref: number; ticksLeft: number }>;
   nextForward: number;
-  /** The snapshot that is being received; `storing`: the driver has a chunk of it in hand. */
+  /** The snapshot being received. `storing` is true while the driver writes a chunk. */
   receiving: {
     readonly from: NodeId;
     readonly term: Term;
@@ -84,14 +83,14 @@ export type Server = {
     offset: number;
     storing: boolean;
   } | null;
-  /** More is to be applied here than this node should hold. */
+  /** Whether the local apply backlog is over its limit. */
   behind: boolean;
-  /** The term in which this disk was found damaged; null: it is whole. */
+  /** The term in which the log was found damaged; null if it is intact. */
   damagedIn: Term | null;
   effects: Effect[];
 };
 
-/** @throws InvariantError if what was restored contradicts itself */
+/** @throws InvariantError if the restored state is inconsistent */
 export function createServer(options: CoreOptions): Server {
   const { hardState, snapshot, entries, damaged } = options.restored;
   const log = new Log(snapshot, entries);
@@ -119,7 +118,7 @@ export function createServer(options: CoreOptions): Server {
     listening: false,
     leading: null,
     forwardedReads: new Map(),
-    // Unlike every earlier run's, so that a late answer to one of those answers nothing.
+    // Random, so that a late reply to a read from before a restart matches nothing.
     nextForward: Math.floor(options.random() * 2 ** 32) * 2 ** 20,
     receiving: null,
     behind: false,
@@ -129,9 +128,8 @@ export function createServer(options: CoreOptions): Server {
 }
 
 /**
- * What the disk says is committed. Where writes were lost to damage, those that truncated may be among
- * them, and what stands there now may be what they removed: nothing behind the snapshot is certain until a
- * leader has said so. (A sole voter's log is never truncated.)
+ * The commit index to start from. Damage may have lost a truncation and so revived overwritten entries, so
+ * nothing after the snapshot is trusted until a leader confirms it. A sole voter's log is never truncated.
  */
 function knownCommit({ id, restored }: CoreOptions, log: Log, known: Configuration): Index {
   const alone = isSoleVoter(known, id) && restored.hardState.othersVote !== true;
@@ -139,7 +137,7 @@ function knownCommit({ id, restored }: CoreOptions, log: Log, known: Configurati
   return Math.max(log.baseIndex, Math.min(restored.hardState.commit, log.lastIndex));
 }
 
-/** Raft §5.2: drawn anew each time, so that split votes do not repeat. */
+/** Raft §5.2: randomised each time so that split votes do not repeat. */
 export function electionTimeout({ electionTicks, random }: CoreOptions): number {
   return electionTicks + Math.floor(random() * electionTicks);
 }
@@ -148,25 +146,24 @@ export function configuration(server: Server): Configuration {
   return server.configurations.newest.configuration;
 }
 
-/** Whether the configuration in force can no longer be truncated. */
 export function isConfigurationCommitted({ configurations, commit }: Server): boolean {
   return configurations.newest.index <= commit;
 }
 
-/** Whether a vote of this server may count, by a configuration that is, or may yet be, in force. */
+/** Whether this server is a voter in any configuration that is active or could become active. */
 export function mayVote({ configurations, commit, id }: Server): boolean {
   return configurations.inPlay(commit).some((known) => isVoter(known, id));
 }
 
-/** Whether an entry of the present term is committed: then everything before is known to be, too. */
+/** Whether an entry of the current term, and hence every earlier entry, is committed. */
 export function hasCommittedInTerm({ log, commit, term }: Server): boolean {
   return log.termAt(commit) === term;
 }
 
-/** What is written beside the log now. */
+/** The hard state to persist with the log. */
 export function hardState(server: Server): HardState {
   const { id, term, vote, commit, damagedIn, options } = server;
-  // Until everything is back, the log here may be the one that does not tell.
+  // A damaged log may have lost the entry that added other voters.
   const knownFromBefore = damagedIn !== null && options.restored.hardState.othersVote === true;
   const othersVote = knownFromBefore || !isSoleVoter(configuration(server), id);
   return { term, vote, commit, ...(othersVote ? { othersVote } : {}) };
@@ -176,18 +173,20 @@ export function say(server: Server, effect: Effect): void {
   server.effects.push(effect);
 }
 
-/** Somebody at that peer waits for the entries up to that one: they are not left for the next batch. */
+/**
+ * Records that a client of this peer is waiting for `index`, so that it is not deferred to the next batch.
+ */
 export function owe({ peers }: Leading, id: NodeId, index: Index): void {
   const peer = peers.get(id);
   if (peer !== undefined) peer.awaits = Math.max(peer.awaits, index);
 }
 
-/** For messages that promise nothing. */
+/** Sends immediately. Only for messages that do not depend on durable state. */
 export function send(server: Server, to: NodeId, message: Message): void {
   say(server, { type: 'send', to, message });
 }
 
-/** For messages that promise something: sent once everything up to now is on disk. */
+/** Sends once all changes so far are on disk. For votes and acknowledgements. */
 export function sendOnceDurable(server: Server, to: NodeId, message: Message): void {
   server.durability.hold(to, message);
 }
@@ -196,7 +195,7 @@ export function drop(server: Server, from: NodeId, reason: string): void {
   say(server, { type: 'dropped', from, reason });
 }
 
-/** Adds entries to the log's end; a configuration among them takes effect (Raft §6). */
+/** Appends entries. Any configuration among them takes effect immediately (Raft §6). */
 export function appendToLog(server: Server, entries: readonly Entry[]): void {
   const [first] = entries;
   if (first === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Whole clusters under faults, on simulated time. `PRINTRAFT_SIM_SEEDS=5000` runs more of them,
- * `PRINTRAFT_SIM_FROM=17 PRINTRAFT_SIM_SEEDS=1` runs one again.
+ * Runs clusters under injected faults on simulated time. `PRINTRAFT_SIM_SEEDS=5000` runs more seeds;
+ * `PRINTRAFT_SIM_FROM=17 PRINTRAFT_SIM_SEEDS=1` replays one.
  */
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../shared/testing/depth.ts';
@@ -12,7 +12,7 @@ const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? (isFullDepth ? 1_000 
 const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
 const GROUPS = Math.min(SEEDS, 8);
 
-/** What went wrong with this seed, the last that happened before, and how to see it again. */
+/** Replays a failing seed to build an error with the end of its trace and a command to reproduce it. */
 function failure(seed: number): Error {
   const lines: string[] = [];
   const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npm test -- electron/raft/simulation`;
@@ -21,16 +21,16 @@ function failure(seed: number): Error {
   } catch (cause) {
     const what = messageOf(cause);
     const last = lines.slice(-25).join('\n');
-    return new Error(`seed ${seed}: ${what}\nagain: ${replay}\nbefore it:\n${last}`, { cause });
+    return new Error(`seed ${seed}: ${what}\nTo reproduce: ${replay}\nLast events:\n${last}`, { cause });
   }
   return new Error(`seed ${seed} fails only sometimes: the simulation is not deterministic`);
 }
 
-describe('a cluster under loss, doubling, delay, reordering, partitions, crashes, torn writes, damage, changes of who takes part and transfers', () => {
+describe("a cluster under network faults, crashes, disk damage, membership changes and leadership transfers", () => {
   const totals = { leaders: 0, committed: 0, reads: 0, changes: 0 };
 
   it.each(Array.from({ length: GROUPS }, (_, group) => group))(
-    'stays correct throughout and works again once healed (part %i)',
+    "stays safe and recovers once the faults stop (part %i)",
     (group) => {
       for (let seed = FIRST + group; seed < FIRST + SEEDS; seed += GROUPS) {
         try {
@@ -46,15 +46,15 @@ describe('a cluster under loss, doubling, delay, reordering, partitions, crashes
     },
   );
 
-  // Of a few seeds, as when one is run again, no average can be expected.
-  it.runIf(SEEDS >= 100)('gets enough done meanwhile to mean something', () => {
+  // Averages are meaningless for a few seeds, such as in a replay.
+  it.runIf(SEEDS >= 100)("makes enough progress for the checks to be meaningful", () => {
     expect(totals.leaders).toBeGreaterThan(2 * SEEDS);
     expect(totals.committed).toBeGreaterThan(20 * SEEDS);
     expect(totals.reads).toBeGreaterThan(5 * SEEDS);
     expect(totals.changes).toBeGreaterThan(SEEDS);
   });
 
-  it('is the same every time for the same seed', () => {
+  it("is deterministic for a given seed", () => {
     const trace = () => {
       const lines: string[] = [];
       runSeed(FIRST, { steps: 500, trace: (line) => lines.push(line) });

@@ -1,4 +1,4 @@
-/** Elections among voters whose disks take longer for a vote than an election timeout lasts. */
+/** Elections in which syncing a vote takes longer than the election timeout. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { entries, Lone } from './testing/lone.ts';
@@ -7,7 +7,9 @@ import type { SimNode } from './testing/node.ts';
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1);
 const MAX_TIMEOUTS = 100;
 
-/** @returns a tick of a disk whose syncs take so many; what is written during one waits for the next */
+/**
+ * Returns the tick function of a disk whose syncs take `ticks`. Writes made during a sync wait for the next.
+ */
 function slowDisk(node: SimNode, ticks: number): () => void {
   let sync = { writes: 0, ticks };
   return () => {
@@ -19,8 +21,8 @@ function slowDisk(node: SimNode, ticks: number): () => void {
 }
 
 /**
- * A cluster that has lost its leader, once it has the next or has tried for long.
- * @param disks of those that are left: how many election timeouts each takes for a sync
+ * Crashes the leader and runs until another is elected or time runs out.
+ * @param disks sync time of each remaining node, in election timeouts
  */
 function afterElection(disks: readonly number[], seed: number): Cluster {
   const cluster = new Cluster({ size: disks.length + 1, seed });
@@ -42,22 +44,22 @@ function afterElection(disks: readonly number[], seed: number): Cluster {
 }
 
 it.each([[[0, 3]], [[3, 0]], [[0, 6]], [[0, 30]], [[3, 3]], [[6, 6]]])(
-  'one election is enough where the disks take %j election timeouts',
+  "needs one election if syncs take %j election timeouts",
   (disks) => {
     expect(SEEDS.filter((seed) => afterElection(disks, seed).leader?.view.term !== 2)).toEqual([]);
   },
 );
 
-// Of four, three may pass over a candidate that is still writing its own vote.
+// With four nodes left, three may bypass a candidate that is still syncing its own vote.
 it.each([[[0, 0, 3, 3]], [[0, 1, 3, 6]]])(
-  'three elections are enough where the disks take %j election timeouts',
+  "needs at most three elections if syncs take %j election timeouts",
   (disks) => {
     const terms = SEEDS.map((seed) => afterElection(disks, seed).leader?.view.term ?? Infinity);
     expect(Math.max(...terms)).toBeLessThanOrEqual(4);
   },
 );
 
-it('who is writing a vote grants no pre-vote until that is told', () => {
+it("grants no pre-vote while syncing a vote", () => {
   const lone = new Lone();
   const grants = () => {
     lone.receive('c', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
@@ -69,7 +71,7 @@ it('who is writing a vote grants no pre-vote until that is told', () => {
   expect(grants()).toBe(true);
 });
 
-it('who is only writing entries when its leader is lost grants one at once', () => {
+it("grants a pre-vote immediately if it is only syncing entries", () => {
   const lone = new Lone();
   lone.receive('b', {
     type: 'append',
@@ -84,7 +86,7 @@ it('who is only writing entries when its leader is lost grants one at once', () 
   expect(lone.sent()).toEqual([{ to: 'c', message: { type: 'preVoteReply', term: 2, granted: true } }]);
 });
 
-describe('a candidate whose time is up, and who asks about the next term,', () => {
+describe("a timed-out candidate in a new pre-vote", () => {
   const LATE = { type: 'voteReply', term: 1, granted: true } as const;
 
   function timedOut(): Lone {
@@ -97,7 +99,7 @@ describe('a candidate whose time is up, and who asks about the next term,', () =
     return lone;
   }
 
-  it('is elected by votes that come late, though another has asked meanwhile', () => {
+  it("is still elected by late votes, even after granting a pre-vote", () => {
     const lone = timedOut();
     lone.receive('b', LATE);
     lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
@@ -106,21 +108,21 @@ describe('a candidate whose time is up, and who asks about the next term,', () =
     expect(lone.view).toMatchObject({ role: 'leader', term: 1 });
   });
 
-  it('leaves that term to another who asks at the same moment', () => {
+  it("yields the next term to a simultaneous pre-candidate", () => {
     const lone = timedOut();
     lone.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });
     for (const from of ['b', 'c']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
     expect(lone.view.term).toBe(1);
   });
 
-  it('counts votes and pre-votes apart', () => {
+  it("counts votes and pre-votes separately", () => {
     const lone = timedOut();
     lone.receive('b', { type: 'preVoteReply', term: 2, granted: true });
     lone.receive('c', LATE);
     expect(lone.view).toMatchObject({ role: 'preCandidate', term: 1 });
   });
 
-  it('takes no vote along into the next term', () => {
+  it("does not carry votes over to the next term", () => {
     const lone = timedOut();
     lone.receive('b', LATE);
     for (const from of ['c', 'd']) lone.receive(from, { type: 'preVoteReply', term: 2, granted: true });
@@ -129,7 +131,7 @@ describe('a candidate whose time is up, and who asks about the next term,', () =
     expect(lone.view).toMatchObject({ role: 'candidate', term: 2 });
   });
 
-  it('does not take office a second time in one term', () => {
+  it("is not elected twice in one term", () => {
     const lone = timedOut();
     for (const from of ['b', 'c']) lone.receive(from, LATE);
     lone.sync();

@@ -1,4 +1,4 @@
-/** Follower: receiving a snapshot in chunks and becoming it (Raft §7, fig. 13). */
+/** Follower: receives a snapshot in chunks and installs it (Raft §7, fig. 13). */
 import { dispensable } from './catching-up.ts';
 import { advanceCommit } from './commit.ts';
 import { contradicted, follow } from './following.ts';
@@ -13,11 +13,11 @@ export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'
   const present = server.log.termAt(snapshot.index);
   if (present === snapshot.term || snapshot.index <= server.commit) {
     if (present !== null && present !== snapshot.term) return contradicted(server, from);
-    // All that it covers is here.
+    // The log already holds everything the snapshot covers.
     advanceCommit(server, snapshot.index);
     return reply(server, from, snapshot, 0, true);
   }
-  // The driver has a chunk in hand; its answer moves things on, and silence has this one sent again.
+  // A chunk is still being stored. Ignore this one; the leader resends it if needed.
   if (server.receiving?.storing === true) return;
   const receiving = receivingOf(server, from, snapshot);
   if (receiving === null) return;
@@ -26,7 +26,7 @@ export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'
   say(server, { type: 'storeSnapshotChunk', snapshot, offset, data, done });
 }
 
-/** `offset` bytes of it are kept. */
+/** The first `offset` bytes are stored. */
 export function onChunkStored(server: Server, snapshot: SnapshotMeta, offset: number): void {
   const { receiving } = server;
   if (receiving === null || !same(receiving.snapshot, snapshot)) return;
@@ -35,7 +35,7 @@ export function onChunkStored(server: Server, snapshot: SnapshotMeta, offset: nu
   replyToSender(server, snapshot, offset);
 }
 
-/** The bytes did not check out: start over. */
+/** The snapshot failed verification, so restart the transfer. */
 export function onSnapshotRejected(server: Server, snapshot: SnapshotMeta): void {
   const { receiving } = server;
   if (receiving === null || !same(receiving.snapshot, snapshot)) return;
@@ -43,11 +43,11 @@ export function onSnapshotRejected(server: Server, snapshot: SnapshotMeta): void
   server.receiving = null;
 }
 
-/** It is durable and in place. */
+/** The snapshot is complete and durable. */
 export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
   const { log, durability, configurations } = server;
-  // The log has grown to hold all of it, and goes on behind it (Raft fig. 13, step 6). By then this server
-  // may lead: whoever can be elected holds what a snapshot covers.
+  // The log has caught up meanwhile, so keep the later entries (Raft fig. 13, step 6). This server may even
+  // be leader by now, since any electable log holds what a snapshot covers.
   if (log.termAt(snapshot.index) === snapshot.term) advanceCommit(server, snapshot.index);
   if (snapshot.index <= server.commit) compact(server, snapshot);
   else {
@@ -66,10 +66,10 @@ export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
   }
 }
 
-/** A durable snapshot covers a part of the log that is applied: that part may leave memory. */
+/** Drops applied entries from memory once a durable snapshot covers them. */
 export function compact(server: Server, snapshot: SnapshotMeta): void {
   if (snapshot.index <= (server.log.snapshot?.index ?? 0)) return;
-  invariant(snapshot.index <= server.applied, `snapshot ${snapshot.index} of what is not applied`);
+  invariant(snapshot.index <= server.applied, `snapshot ${snapshot.index} covers entries that are not applied`);
   server.log.compact(snapshot, dispensable(server, snapshot.index));
   server.configurations.compacted(snapshot);
   server.durability.covered(snapshot.index);
@@ -77,8 +77,8 @@ export function compact(server: Server, snapshot: SnapshotMeta): void {
 }
 
 /**
- * What is held of this snapshot, begun anew where sender, term or snapshot changed: bytes of two
- * transfers never mix. Null: a late chunk of an older snapshot than the one that is coming in.
+ * Returns the receive state for this snapshot, restarting if the sender, term or snapshot changed so that
+ * transfers never mix. Returns null for a stale chunk of an older snapshot.
  */
 function receivingOf(server: Server, from: NodeId, snapshot: SnapshotMeta): Server['receiving'] {
   const { receiving, term } = server;

@@ -1,22 +1,22 @@
-/** Leader: bringing a snapshot to a peer whose next entry is no longer in memory (Raft §7). */
+/** Leader: sends a snapshot to a peer whose next entry is compacted (Raft §7). */
 import { invariant } from './invariant.ts';
 import { acknowledged, becomeReplicate, becomeSnapshot, type PeerProgress } from './progress.ts';
 import { say, type Server } from './server.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
-/** A chunk that is not answered is sent again after so many heartbeats, at least and at most. */
+/** Bounds of the chunk retransmission timeout, in heartbeats. */
 const [MIN_HEARTBEATS, MAX_HEARTBEATS] = [4, 64];
 
 /**
- * How long a chunk is waited for, where the last wait was `ticks`. As TCP's timer it goes by the line, and doubles when it runs
- * out (RFC 6298 §5.5): copies of a chunk that is only slow make the next one slower still, until the line carries nothing else.
+ * The next retransmission timeout, given a last wait of `ticks`. As in TCP, it follows the round-trip time
+ * and doubles on expiry (RFC 6298 §5.5). Otherwise copies of a slow chunk would saturate the link.
  */
 const timeoutAfter = ({ options: { heartbeatTicks } }: Server, ticks: number): number =>
   Math.min(Math.max(2 * ticks, MIN_HEARTBEATS * heartbeatTicks), MAX_HEARTBEATS * heartbeatTicks);
 
 export function startTransfer(server: Server, to: NodeId, peer: PeerProgress): void {
   const { snapshot } = server.log;
-  invariant(snapshot !== null, 'entries left memory without a snapshot that covers them');
+  invariant(snapshot !== null, 'log was compacted without a snapshot');
   becomeSnapshot(peer, snapshot, timeoutAfter(server, 0));
   sendChunk(server, to, peer);
 }
@@ -32,13 +32,13 @@ export function tickTransfer(server: Server, to: NodeId, peer: PeerProgress): vo
   sendChunk(server, to, peer);
 }
 
-/** A newer snapshot took the place of the one under way, whose file may be gone. */
+/** Restarts transfers with the new snapshot, since the old file may be deleted. */
 export function restartTransfers(server: Server): void {
   for (const [to, peer] of server.leading?.peers ?? [])
     if (peer.state === 'snapshot') startTransfer(server, to, peer);
 }
 
-/** @returns whether the peer now has it and needs entries again */
+/** @returns whether the peer has installed the snapshot and needs entries again */
 export function onSnapshotReply(
   server: Server,
   from: NodeId,
@@ -51,9 +51,9 @@ export function onSnapshotReply(
     return true;
   }
   const { transfer } = peer;
-  // The same offset again is a doubled answer: one chunk for each would double the stream for good.
+  // Ignore duplicate replies: sending a chunk for each would permanently double the stream.
   if (transfer === null || transfer.snapshot.index !== index || transfer.offset === offset) return false;
-  // Karn's rule (RFC 6298 §3): nobody knows which of several copies is answered.
+  // Karn's algorithm (RFC 6298 §3): the round-trip time of a resent chunk is ambiguous.
   if (!transfer.isRepeated) transfer.timeoutTicks = timeoutAfter(server, transfer.quietTicks);
   transfer.isRepeated = false;
   transfer.offset = offset;

@@ -1,4 +1,4 @@
-/** Compaction, and bringing a snapshot to a follower. */
+/** Log compaction and snapshot transfer. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { entries, Lone } from './testing/lone.ts';
@@ -13,8 +13,8 @@ const restores = (lone: Lone) => lone.said.filter(({ type }) => type === 'restor
 const replies = (lone: Lone) =>
   lone.sent().flatMap(({ message }) => (message.type === 'snapshotReply' ? [message] : []));
 
-describe('a follower that is offered a snapshot', () => {
-  it('needs none of what is committed here, and says so (edge case 27)', () => {
+describe("a follower receiving a snapshot", () => {
+  it("acknowledges it without storing it if its index is already committed", () => {
     const lone = new Lone({ terms: [1, 1, 2, 2], commit: 4 });
     lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
     lone.sync();
@@ -23,7 +23,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(lone.view).toMatchObject({ lastIndex: 4, commit: 4 });
   });
 
-  it('that ends where its log has the same entry: commits up to there and keeps what follows (edge case 27)', () => {
+  it("commits up to it and keeps later entries if the log matches", () => {
     const lone = new Lone({ terms: [1, 1, 2, 2] });
     lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
     expect(stores(lone)).toEqual([]);
@@ -31,7 +31,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(restores(lone)).toEqual([]);
   });
 
-  it('drops one that contradicts what is committed here (edge case 27)', () => {
+  it("drops it if it conflicts with a committed entry", () => {
     const lone = new Lone({ terms: [1, 1, 2, 2], commit: 4 });
     const effects = lone.receive('b', chunk(snapshotAt(3, 3), 0, true));
     expect(effects).toContainEqual(expect.objectContaining({ type: 'dropped' }));
@@ -39,7 +39,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(replies(lone)).toEqual([]);
   });
 
-  it('discards a log that disagrees with it, durably, before it says so (edge case 27)', () => {
+  it("durably discards a conflicting log before acknowledging", () => {
     const lone = new Lone({ terms: [1, 1, 1, 1, 1, 1] });
     lone.receive('b', chunk(snapshotAt(4, 2), 0, true));
     lone.sync();
@@ -52,7 +52,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(replies(lone)).toEqual([{ type: 'snapshotReply', term: 3, index: 4, offset: 0, installed: true }]);
   });
 
-  it('whose log grew to hold it while it was written, keeps its log and what it acknowledged of it (edge case 27)', () => {
+  it("keeps its log if it caught up while the snapshot was being stored", () => {
     const lone = new Lone({ terms: [1] });
     lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2), ...entries(4, 3)];
@@ -62,7 +62,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(lone.view).toMatchObject({ lastIndex: 4, lastTerm: 3, commit: 3, stable: 4 });
   });
 
-  it('was elected before it was written, and goes on leading: its log has all of it', () => {
+  it("stays leader if it was elected while the snapshot was being stored", () => {
     const lone = new Lone({ terms: [1] });
     lone.receive('b', chunk(snapshotAt(3, 2), 0, true));
     const log = [...entries(2, 2), ...entries(3, 2)];
@@ -74,7 +74,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(lone.view).toMatchObject({ role: 'leader', commit: 3, applied: 3, lastIndex: 4 });
   });
 
-  it('forgets the bytes of a leader that is gone: another begins from 0 (edge case 28)', () => {
+  it("restarts from offset 0 when the leader changes", () => {
     const lone = new Lone({ terms: [] });
     lone.receive('b', chunk(snapshotAt(9, 2), 0, false));
     lone.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
@@ -88,7 +88,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(stores(lone).at(-1)).toMatchObject({ offset: 0, done: true });
   });
 
-  it('takes chunks in order and once: what is early, late or doubled is answered with what is held (edge case 28)', () => {
+  it("replies to out-of-order and duplicate chunks with its current offset", () => {
     const lone = new Lone({ terms: [] });
     const meta = snapshotAt(9, 2);
     lone.receive('b', chunk(meta, 6, false));
@@ -101,7 +101,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(replies(lone).map(({ offset }) => offset)).toEqual([0, 3, 3]);
   });
 
-  it('leaves a snapshot for a newer one of the same leader, and not for an older one (edge case 28)', () => {
+  it("switches to a newer snapshot from the same leader, but not to an older one", () => {
     const lone = new Lone({ terms: [] });
     lone.receive('b', chunk(snapshotAt(9, 2), 0, false));
     lone.step({ type: 'snapshotChunkStored', snapshot: snapshotAt(9, 2), offset: 3 });
@@ -111,7 +111,7 @@ describe('a follower that is offered a snapshot', () => {
     expect(stores(lone).map((effect) => 'snapshot' in effect && effect.snapshot.index)).toEqual([9, 12]);
   });
 
-  it('asks for it anew where the bytes did not check out', () => {
+  it("requests it again if verification fails", () => {
     const lone = new Lone({ terms: [] });
     const meta = snapshotAt(9, 2);
     lone.receive('b', chunk(meta, 0, false));
@@ -125,7 +125,7 @@ describe('a follower that is offered a snapshot', () => {
   });
 });
 
-describe('a crash around the installation of a snapshot (edge case 27)', () => {
+describe("restart after a crash during snapshot installation", () => {
   const open = (snapshot: SnapshotMeta, ...terms: Term[]) =>
     new Lone({
       restored: {
@@ -136,7 +136,7 @@ describe('a crash around the installation of a snapshot (edge case 27)', () => {
       },
     });
 
-  it('with the log not yet truncated: what the snapshot covers is skipped, the tail goes on', () => {
+  it("skips covered entries and keeps the tail", () => {
     expect(open(snapshotAt(2, 1), 1, 1, 2).view).toMatchObject({
       firstIndex: 3,
       lastIndex: 3,
@@ -144,10 +144,10 @@ describe('a crash around the installation of a snapshot (edge case 27)', () => {
       commit: 2,
     });
   });
-  it('with a log that ends before it: the snapshot is all there is', () => {
+  it("uses only the snapshot if the log ends before it", () => {
     expect(open(snapshotAt(5, 2), 1, 1, 2).view).toMatchObject({ firstIndex: 6, lastIndex: 5, lastTerm: 2 });
   });
-  it('with a tail of an earlier term than its own: the tail is of another history', () => {
+  it("discards a tail with a lower term than the snapshot", () => {
     expect(open(snapshotAt(2, 3), 1, 1, 2).view).toMatchObject({ lastIndex: 2, lastTerm: 3 });
   });
 });
@@ -165,7 +165,7 @@ describe('a leader with a snapshot', () => {
     return cluster;
   };
 
-  it('brings it in chunks to a follower that knows nothing, though its own log is empty behind it (edge case 27)', () => {
+  it("sends it in chunks to a lagging follower when the log is fully compacted", () => {
     const cluster = compacted();
     expect(cluster.node('n1').view.firstIndex).toBe(cluster.node('n1').view.lastIndex + 1);
     cluster.restart('n3');
@@ -175,7 +175,7 @@ describe('a leader with a snapshot', () => {
     expect(cluster.node('n1').view.progress.get('n3')?.state).toBe('replicate');
   });
 
-  it('goes on writing meanwhile, and the follower goes on from the snapshot with what came after', () => {
+  it("accepts writes during the transfer and replicates them afterwards", () => {
     const cluster = compacted();
     cluster.restart('n3');
     for (let i = 0; i < 30; i++) {
@@ -189,7 +189,7 @@ describe('a leader with a snapshot', () => {
     expect(cluster.node('n3').machine.commands).toHaveLength(40);
   });
 
-  it('starts over with a newer one that takes its place on the way (edge case 28)', () => {
+  it("restarts the transfer if a newer snapshot replaces it", () => {
     const cluster = compacted();
     cluster.restart('n3');
     const started = () => cluster.node('n1').view.progress.get('n3')?.state === 'snapshot';
@@ -212,7 +212,7 @@ describe('a leader with a snapshot', () => {
   });
 
   it.each([1, 2, 3, 4, 5, 6])(
-    'survives the loss of every chunk %i, and a new leader in the middle (edge case 28)',
+    "survives the loss of chunk %i followed by a leader change",
     (nth) => {
       const cluster = compacted();
       cluster.node('n2').compact();
@@ -242,7 +242,7 @@ describe('a leader with a snapshot', () => {
 });
 
 describe('compaction', () => {
-  it('keeps some entries for followers that are a little late', () => {
+  it("retains some entries for slightly lagging followers", () => {
     const cluster = new Cluster({ size: 3, keepBehindSnapshot: 4 });
     cluster.electThis('n1');
     cluster.run(3);
@@ -257,7 +257,7 @@ describe('compaction', () => {
     expect(cluster.node('n3').disk.snapshot).toBeNull();
   });
 
-  it('of what is not applied is a broken driver, and refused', () => {
+  it("throws if the snapshot covers unapplied entries", () => {
     const lone = new Lone({ terms: [1, 1] });
     expect(() => lone.step({ type: 'compacted', snapshot: snapshotAt(2, 1) })).toThrow('not applied');
   });

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { Cluster } from './testing/cluster.ts';
 import { Lone } from './testing/lone.ts';
 
-/** Long enough for a stalled disk to be given up, and for an election after it. */
+/** Ticks after which a leader gives up on its stalled disk. */
 const stalledDiskTicks = 30;
 
-/** n1 leads three, and its disk does not finish a write any more. */
+/** n1 leads three nodes, and its disk completes no more writes. */
 function stalled(): Cluster {
   const cluster = new Cluster({ size: 3, stalledDiskTicks });
   cluster.electThis('n1');
@@ -14,8 +14,8 @@ function stalled(): Cluster {
   return cluster;
 }
 
-describe('a leader whose own disk hangs (edge case 32)', () => {
-  it('leads on for a while: what the others have on disk is committed without it', () => {
+describe("a leader with a stalled disk", () => {
+  it("initially keeps leading and commits on the followers", () => {
     const cluster = stalled();
     const [command = ''] = cluster.write('n1');
     cluster.run(stalledDiskTicks - 1);
@@ -23,7 +23,7 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
     expect(cluster.clients.appliedAt.has(command)).toBe(true);
   });
 
-  it('hands over then, within a round of messages, and nothing of what was written is lost', () => {
+  it("then transfers leadership without losing writes", () => {
     const cluster = stalled();
     const commands = cluster.write('n1', 3);
     cluster.run(stalledDiskTicks);
@@ -35,7 +35,7 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
     expect(cluster.clients.appliedAt.has(next)).toBe(true);
   });
 
-  it('goes even where its successor does not take over, an election timeout later', () => {
+  it("steps down an election timeout later if the transfer fails", () => {
     const cluster = stalled();
     cluster.write('n1');
     cluster.run(stalledDiskTicks - 2);
@@ -47,13 +47,13 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
     expect(cluster.node('n1').leads).toBe(false);
   });
 
-  it('leads on as long as nothing waits for its disk', () => {
+  it("keeps leading while no write is pending", () => {
     const cluster = stalled();
     cluster.run(5 * stalledDiskTicks);
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it('leads on where the others could not do without it', () => {
+  it("keeps leading if the others cannot form a quorum", () => {
     const cluster = stalled();
     cluster.crash('n3');
     cluster.write('n1');
@@ -61,7 +61,7 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it('leads on where the others’ disks are no further than its own', () => {
+  it("keeps leading if the other disks are stalled too", () => {
     const cluster = stalled();
     for (const { disk } of cluster.nodes) disk.hangs = true;
     cluster.write('n1');
@@ -69,7 +69,7 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
     expect(cluster.leader?.id).toBe('n1');
   });
 
-  it('whose writes are slow but end leads on', () => {
+  it("keeps leading if its writes are slow but complete", () => {
     const cluster = stalled();
     const { disk } = cluster.node('n1');
     for (let i = 0; i < 10; i++) {
@@ -83,7 +83,7 @@ describe('a leader whose own disk hangs (edge case 32)', () => {
   });
 });
 
-it('a leader does not blame a write for the time of the one before it', () => {
+it("measures a stall from the last completed write", () => {
   const lone = new Lone({ stalledDiskTicks }).lead();
   const pass = (ticks: number) => {
     for (let tick = 0; tick < ticks; tick++) {
@@ -102,10 +102,10 @@ it('a leader does not blame a write for the time of the one before it', () => {
   expect(lone.view.transferringTo).toBe('b');
 });
 
-describe('without a leader, one whose own disk hangs', () => {
+describe("a non-leader with a stalled disk", () => {
   const asked = (lone: Lone) => lone.sent().map(({ message }) => message.type);
 
-  it('gives up its leader and asks nobody, until its write has ended', () => {
+  it("times out its leader but does not campaign until the write completes", () => {
     const lone = new Lone();
     lone.receive('b', { type: 'heartbeat', term: 1, commit: 0, round: 1 });
     lone.ticks(100);
@@ -116,7 +116,7 @@ describe('without a leader, one whose own disk hangs', () => {
     expect(asked(lone)).toContain('preVote');
   });
 
-  it('waits for its own vote to be written, and goes on with that election then', () => {
+  it("resumes its election once its own vote is synced", () => {
     const lone = new Lone();
     lone.ticks(20);
     lone.receive('b', { type: 'preVoteReply', term: 1, granted: true });

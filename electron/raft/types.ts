@@ -1,9 +1,8 @@
 /**
- * The vocabulary of the consensus core: what lies in the log, what nodes say to each other, what
- * goes into `step` and what comes out. Names follow "In Search of an Understandable Consensus
- * Algorithm (extended version)", Ongaro & Ousterhout 2014 (below: Raft), and Ongaro's dissertation.
- *
- * Everything here is plain data. The core keeps no clock: time is a count of ticks handed in.
+ * Types of the consensus core: log entries, messages, and the inputs and effects of `step`. Names follow "In
+ * Search of an Understandable Consensus Algorithm (extended version)", Ongaro & Ousterhout 2014 (cited as
+ * Raft), and Ongaro's dissertation.
+ * All of it is plain data. The core has no clock; the driver supplies ticks.
  */
 
 export type NodeId = string;
@@ -13,11 +12,10 @@ export type Term = number;
 export type Index = number;
 
 /**
- * Who takes part. Learners hold the log and neither vote nor count (dissertation §4.2.1).
- *
- * While the voters change, `outgoing` are those of before (C_old of the joint configuration, Raft §6,
- * dissertation §4.3): whatever needs a majority needs one of `voters` and one of `outgoing`. Else it
- * is empty. One of `outgoing` may stand among `learners`, which is all that it will be.
+ * Cluster membership. Learners replicate the log but do not count towards a quorum (dissertation §4.2.1).
+ * `outgoing` is empty except in a joint configuration, where it is C_old (Raft §6, dissertation §4.3) and a
+ * quorum needs majorities of both `voters` and `outgoing`. An outgoing voter that is being demoted is also
+ * listed in `learners`.
  */
 export type Configuration = Readonly<{
   voters: readonly NodeId[];
@@ -28,59 +26,57 @@ export type Configuration = Readonly<{
 export type Payload =
   /** A new leader's first entry of its own term (Raft §8). */
   | Readonly<{ kind: 'noop' }>
-  /** Something for the state machine; opaque here. */
+  /** A state machine command, opaque to the core. */
   | Readonly<{ kind: 'command'; data: string }>
   /**
-   * Takes effect when appended (Raft §6); `data` is what the state machine wants to know of it. A change of
-   * voters is two entries, the joint one and the one that leaves it, with the same `data`; where a
-   * snapshot covers the joint one by then, the other's is ''.
+   * Takes effect when appended (Raft §6). `data` is for the state machine. A voter change is two entries,
+   * joint and final, with the same `data`, except that the final one has '' if the joint one came from a
+   * snapshot.
    */
   | Readonly<{ kind: 'configuration'; configuration: Configuration; data: string }>;
 
 export type Entry = Readonly<{ index: Index; term: Term; payload: Payload }>;
 
-/** What a node must remember across a crash (Raft fig. 2, "Persistent state"); `commit` is a hint. */
+/** State that must survive a crash (Raft fig. 2, "Persistent state"). `commit` is only a hint. */
 export type HardState = Readonly<{
   term: Term;
   vote: NodeId | null;
   commit: Index;
   /**
-   * Others than this node vote in the newest configuration of its log. Kept beside the log, for where the
-   * entry that says so is lost to damage, a sole voter of before would elect itself, alone.
+   * Set if the latest configuration has other voters. Stored outside the log because a former sole voter that
+   * lost the configuration entry would otherwise elect itself.
    */
   othersVote?: true;
 }>;
 
-/** The last entry that a snapshot covers, and the configuration in force there (Raft §7). */
+/** The last entry a snapshot covers and the configuration at that index (Raft §7). */
 export type SnapshotMeta = Readonly<{ index: Index; term: Term; configuration: Configuration }>;
 
-/** What storage found at start. `entries` are contiguous and follow `snapshot` (or start at 1). */
+/** State loaded from storage at startup. `entries` are contiguous and follow `snapshot`, or start at 1. */
 export type Restored = Readonly<{
   hardState: HardState;
   snapshot: SnapshotMeta | null;
   entries: readonly Entry[];
   /**
-   * True when acknowledged entries may have been lost to damage on this disk. Such a node neither
-   * votes nor campaigns (pre-votes included) until everything up to the commit index of a leader
-   * elected after the damage was marked is on its disk again.
+   * True if disk damage may have lost acknowledged entries. The node neither votes nor campaigns, pre-votes
+   * included, until it has synced a committed entry from a leader elected after the damage.
    */
   damaged: boolean;
 }>;
 
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/** Between nodes. `term` is the sender's, except where said. */
+/** A message between nodes. `term` is the sender's unless noted. */
 export type Message =
-  /** Dissertation §9.6. `term` is the one it would campaign in; nobody's term changes by it. */
+  /** Dissertation §9.6. `term` is the term the sender would campaign in; it changes no node's term. */
   | Readonly<{ type: 'preVote'; term: Term; lastIndex: Index; lastTerm: Term }>
-  /** Granted: `term` echoes the request's. Refused: `term` is the sender's own. */
+  /** `term` echoes the request if granted, and is the sender's otherwise. */
   | Readonly<{ type: 'preVoteReply'; term: Term; granted: boolean }>
   /** Raft §5.2, RequestVote. `transfer`: the leader itself asked for this election (dissertation §3.10). */
   | Readonly<{ type: 'vote'; term: Term; lastIndex: Index; lastTerm: Term; transfer: boolean }>
   | Readonly<{ type: 'voteReply'; term: Term; granted: boolean }>
   /**
-   * Raft §5.3, AppendEntries. `notice`: it carries nothing but the commit index, and where the logs agree there is
-   * nothing to answer.
+   * Raft §5.3, AppendEntries. A `notice` carries only the commit index and gets no reply if the logs match.
    */
   | Readonly<{
       type: 'append';
@@ -97,11 +93,11 @@ export type Message =
    * the last of its entries with index ≤ hintIndex and term ≤ hintTerm.
    */
   | Readonly<{ type: 'appendReject'; term: Term; prevIndex: Index; hintIndex: Index; hintTerm: Term }>
-  /** Keeps followers quiet and confirms leadership; `commit` never exceeds what this follower matched. */
+  /** Resets election timers and confirms leadership. `commit` never exceeds the follower's match index. */
   | Readonly<{ type: 'heartbeat'; term: Term; commit: Index; round: number }>
   /**
-   * `patient`: whoever says so votes nowhere, and waits long for a word of its leader. `behind`: it has more to apply
-   * than it should hold.
+   * `patient`: the sender is a non-voter using the longer leader timeout. `behind`: its apply backlog is over
+   * the limit.
    */
   | Readonly<{ type: 'heartbeatReply'; term: Term; round: number; patient?: true; behind?: true }>
   /** Raft §7, InstallSnapshot: `data` are the file's bytes from `offset` on. */
@@ -115,28 +111,32 @@ export type Message =
     }>
   /** `offset`: how many bytes of that snapshot the follower holds, so the next chunk starts there. */
   | Readonly<{ type: 'snapshotReply'; term: Term; index: Index; offset: number; installed: boolean }>
-  /** Dissertation §3.10: the leader hands over; campaign at once. */
+  /** Dissertation §3.10: tells the target of a leadership transfer to campaign immediately. */
   | Readonly<{ type: 'timeoutNow'; term: Term }>
   /** Dissertation §6.4: a follower asks the leader for an index to read at. */
   | Readonly<{ type: 'readIndex'; term: Term; ref: number }>
-  /** `index` null: not (or not yet) leader; ask again. */
+  /** `index` is null if the sender cannot serve the read; the caller should retry. */
   | Readonly<{ type: 'readIndexReply'; term: Term; ref: number; index: Index | null }>;
 
-/** The messages of one type, or of several. */
 export type MessageOf<T extends Message['type']> = Extract<Message, { type: T }>;
 
 export type Input =
-  /** One unit of time has passed. */
+  /** Advances logical time by one tick. */
   | Readonly<{ type: 'tick' }>
   | Readonly<{ type: 'message'; from: NodeId; message: Message }>
-  /** The connection to this peer is gone: forget it as leader at once, probe it when it is back. */
+  /**
+   * The connection to this peer closed. A follower forgets it as leader; a leader goes back to probing it.
+   */
   | Readonly<{ type: 'disconnected'; peer: NodeId }>
-  /** Append these (leader only). `ref` comes back in `proposed` or `notProposed`; `askers`: the peers that wait for it. */
+  /**
+   * Appends entries (leader only). `ref` is echoed in `proposed` or `notProposed`. `askers` are the peers
+   * with a client waiting for them.
+   */
   | Readonly<{ type: 'propose'; ref: number; payloads: readonly Payload[]; askers?: readonly NodeId[] }>
   /**
-   * Change who takes part (leader only), as decided on the configuration whose `configurationIndex` is
-   * `basedOn`. `ref` comes back in `proposed` or `notProposed`. Where voters change, the leader (or
-   * the next one) leaves the joint configuration by itself once that is committed.
+   * Changes the membership (leader only), provided that `configurationIndex` still equals `basedOn`. `ref` is
+   * echoed in `proposed` or `notProposed`. A joint configuration is left automatically once it commits, even
+   * by a later leader.
    */
   | Readonly<{
       type: 'reconfigure';
@@ -147,38 +147,38 @@ export type Input =
       data: string;
     }>
   /**
-   * Hand over to this voter (dissertation §3.10). Nothing is proposed or read meanwhile; given up after an
-   * election timeout. Ignored where this node does not lead, or `to` is this node or no voter.
+   * Transfers leadership (dissertation §3.10). Proposals and reads are rejected until it completes or is
+   * aborted after an election timeout. Ignored unless this node is leader and `to` is another voter.
    */
   | Readonly<{ type: 'transfer'; to: NodeId }>
-  /** About to be away (sleep): a leader or candidate becomes a follower at once. */
+  /** Sent before suspending: a leader or candidate becomes a follower immediately. */
   | Readonly<{ type: 'stepDown' }>
-  /** Was away (woken): as `stepDown`, and no campaign before a whole election timeout of listening. */
+  /** Sent after resuming: like `stepDown`, and also waits a full election timeout before campaigning. */
   | Readonly<{ type: 'listen' }>
   /**
-   * Write the commit index now; else it goes to disk only with whatever is written next. Raft does not need it there (fig. 2),
-   * but a node that is started while it has no leader applies no further.
+   * Persists the commit index now instead of with the next write. Raft does not require it (fig. 2), but a
+   * node that restarts without a leader applies only up to the stored index.
    */
   | Readonly<{ type: 'writeCommit' }>
-  /** Ask for an index at which a read is linearizable. `ref` comes back in `readable` or `notReadable`. */
+  /** Requests an index for a linearizable read. `ref` is echoed in `readable` or `notReadable`. */
   | Readonly<{ type: 'read'; ref: number }>
-  /** Whether what was said to be applied, and is not yet, is more than this node should hold. */
+  /** Reports whether the driver's apply backlog is over its limit. */
   | Readonly<{ type: 'behind'; behind: boolean }>
   /** Every write up to and including this number is on disk. */
   | Readonly<{ type: 'persisted'; write: number }>
-  /** A snapshot up to here is durable: entries that it covers may leave memory. */
+  /** A local snapshot is durable, so the entries it covers can be dropped from memory. */
   | Readonly<{ type: 'compacted'; snapshot: SnapshotMeta }>
-  /** Answer to `storeSnapshotChunk`: `offset` bytes of it are kept, though not beyond a crash. */
+  /** Response to `storeSnapshotChunk`: `offset` bytes are stored, but not durably. */
   | Readonly<{ type: 'snapshotChunkStored'; snapshot: SnapshotMeta; offset: number }>
-  /** Answer to the last `storeSnapshotChunk`: it is whole, checked, durable and in place. */
+  /** Response to the last `storeSnapshotChunk`: the snapshot is verified, durable and installed. */
   | Readonly<{ type: 'snapshotStored'; snapshot: SnapshotMeta }>
-  /** The received snapshot did not check out; start over. */
+  /** The received snapshot failed verification and must be resent. */
   | Readonly<{ type: 'snapshotRejected'; snapshot: SnapshotMeta }>;
 
 export type Effect =
   /**
-   * Make durable, in order: the log becomes what lies below `firstIndex` plus `entries`; term and
-   * vote as in `hardState`. Answer with `persisted` once fsynced. Several may be done in one fsync.
+   * Truncate the log at `firstIndex`, append `entries` and store `hardState`. Respond with `persisted` after
+   * fsync. Writes must complete in order, and may share an fsync.
    */
   | Readonly<{
       type: 'persist';
@@ -187,20 +187,23 @@ export type Effect =
       firstIndex: Index;
       entries: readonly Entry[];
     }>
-  /** Send now (what depends on a write is held back by the core until that write is durable). */
+  /** Send immediately. The core itself holds back messages that depend on a pending write. */
   | Readonly<{ type: 'send'; to: NodeId; message: Message }>
-  /** Committed, contiguous, each exactly once per process life: apply in this order. */
+  /**
+   * Apply these committed entries in order. They are contiguous, and each is emitted once per process
+   * lifetime.
+   */
   | Readonly<{ type: 'apply'; entries: readonly Entry[] }>
   | Readonly<{ type: 'proposed'; ref: number; term: Term; firstIndex: Index; lastIndex: Index }>
   | Readonly<{ type: 'notProposed'; ref: number; reason: NotProposed; leader: NodeId | null }>
-  /** Reads that see everything up to `index` applied are linearizable. */
+  /** The read is linearizable once `index` has been applied. */
   | Readonly<{ type: 'readable'; ref: number; index: Index }>
   | Readonly<{ type: 'notReadable'; ref: number }>
   /** Term, role or known leader changed. */
   | Readonly<{ type: 'leadership'; role: Role; term: Term; leader: NodeId | null }>
-  /** Read the bytes of my newest snapshot from `offset` and send them as `snapshotChunk`. */
+  /** Read the latest snapshot from `offset` and send it as a `snapshotChunk`. */
   | Readonly<{ type: 'sendSnapshotChunk'; to: NodeId; term: Term; snapshot: SnapshotMeta; offset: number }>
-  /** Keep these bytes (offset 0 starts afresh); `done`: check it and put it in place. */
+  /** Store this chunk; offset 0 restarts. If `done`, verify and install the snapshot. */
   | Readonly<{
       type: 'storeSnapshotChunk';
       snapshot: SnapshotMeta;
@@ -208,29 +211,29 @@ export type Effect =
       data: Uint8Array;
       done: boolean;
     }>
-  /** The state machine must become this stored snapshot; later `apply`s follow it. */
+  /** Restore the state machine from this stored snapshot. Later `apply` effects continue from it. */
   | Readonly<{ type: 'restore'; snapshot: SnapshotMeta }>
-  /** A damaged node has everything back: the durable mark may go. */
+  /** The damaged log is repaired, so the damage marker can be removed. */
   | Readonly<{ type: 'healed' }>
-  /** The leader lacks an entry that is committed here: this node cannot follow it. */
+  /** The leader lacks a locally committed entry, so this node cannot follow it. */
   | Readonly<{ type: 'contradicted' }>
   /** A message that breaks the protocol was dropped. */
   | Readonly<{ type: 'dropped'; from: NodeId; reason: string }>;
 
-/** Why nothing was appended. All but the first three are about changes of who takes part. */
+/** Why a proposal was rejected. All but the first three apply only to membership changes. */
 export type NotProposed =
   | 'notLeader'
-  /** Too much is uncommitted, or committed and not applied. */
+  /** Too many entries are uncommitted or unapplied. */
   | 'busy'
-  /** This leader is handing over. */
+  /** A leadership transfer is in progress. */
   | 'transferring'
   /** A change is in flight: the configuration is joint, or not committed. */
   | 'changing'
-  /** This leader has committed nothing of its own term yet. */
+  /** The leader has not yet committed an entry in its term. */
   | 'tooEarly'
-  /** Decided on another configuration than the one in force. */
+  /** `basedOn` is not the active configuration. */
   | 'stale'
-  /** No voter, somebody named twice, or an id that is none. */
+  /** There are no voters, or an id is duplicated or invalid. */
   | 'invalid';
 
 export type CoreOptions = Readonly<{
@@ -241,39 +244,44 @@ export type CoreOptions = Readonly<{
   /** Election timeouts are drawn from [electionTicks, 2 × electionTicks). */
   electionTicks: number;
   heartbeatTicks: number;
-  /** Between heartbeats to who does not vote: no majority counts on its answer. Below `electionTicks`. */
+  /** Heartbeat interval for learners. Must be below `electionTicks`. */
   learnerHeartbeatTicks: number;
-  /** Between those to a learner that has everything and is patient. */
+  /** Heartbeat interval for idle learners that have confirmed the longer timeout. */
   restHeartbeatTicks: number;
-  /** After the leader's connection closed, a campaign starts within this many ticks (drawn). */
+  /** Upper bound of the random election timeout after the leader disconnects. */
   disconnectTicks: number;
-  /** Bounds of one append message, and of what is under way to one peer, in messages and in bytes of entries. */
+  /** Limits on one append, and on the messages and entry bytes in flight to one peer. */
   maxAppendBytes: number;
   maxInflightAppends: number;
   maxInflightBytes: number;
   /** Proposals are refused as `busy` while the uncommitted part of the log is larger than this. */
   maxUncommittedBytes: number;
-  /** A leader whose disk finishes nothing for this long hands over, if a majority of the others is further than its disk. */
+  /**
+   * A leader whose disk completes no write for this long transfers leadership, if a quorum of others is ahead
+   * of it.
+   */
   stalledDiskTicks: number;
-  /** Entries kept in memory behind a snapshot for followers that are a little late, and their bytes at most. */
+  /**
+   * Maximum entries, and bytes, retained in memory before the snapshot index for slightly lagging followers.
+   */
   keepBehindSnapshot: number;
   keepBehindSnapshotBytes: number;
-  /** Bytes of entries kept there at most for a follower that is being sent them. */
+  /** Maximum entry bytes retained for a follower that is catching up. */
   catchUpBytes: number;
   /** Uniform in [0, 1); seeded by the caller. */
   random: () => number;
 }>;
 
-/** What a leader knows of one peer. */
+/** The leader's view of one peer. */
 export type Progress = Readonly<{
   state: 'probe' | 'replicate' | 'snapshot';
   match: Index;
   next: Index;
-  /** Ticks since anything was heard of it. */
+  /** Ticks since the peer last responded. */
   silentTicks: number;
 }>;
 
-/** A look inside, for status and assertions. */
+/** A read-only view of the core's state, for status and assertions. */
 export type CoreView = Readonly<{
   id: NodeId;
   role: Role;
@@ -286,28 +294,30 @@ export type CoreView = Readonly<{
   firstIndex: Index;
   lastIndex: Index;
   lastTerm: Term;
-  /** Everything up to here is on this node's disk. */
+  /** Highest index on this node's disk. */
   stable: Index;
   /** The newest in the log, committed or not. */
   configuration: Configuration;
-  /** Of its entry, or of the snapshot that brought it; 0 for the fallback. */
+  /** Index of the configuration's entry or snapshot; 0 for the fallback. */
   configurationIndex: Index;
   configurationCommitted: boolean;
   /** This leader has committed an entry of its own term. */
   committedInTerm: boolean;
-  /** To whom this leader is handing over. */
+  /** Target of the leadership transfer in progress. */
   transferringTo: NodeId | null;
   damaged: boolean;
   /** Filled on the leader only. */
   progress: ReadonlyMap<NodeId, Progress>;
 }>;
 
-/** The core: deterministic given its options and inputs. Effects are to be carried out in order. */
+/** Deterministic given its options and inputs. The driver must execute effects in order. */
 export type Core = Readonly<{
   step: (input: Input) => readonly Effect[];
   view: () => CoreView;
-  /** So many ticks may pass at once, since nothing is due here sooner: it leads, or heard of its leader lately. 1: none may. */
+  /**
+   * How many ticks the driver may deliver in one batch because nothing is due sooner. 1 means no batching.
+   */
   calmTicks: () => number;
-  /** Whether a newer snapshot would make somebody begin anew who is receiving this one. */
+  /** Whether taking a new snapshot would restart a transfer in progress. */
   isSendingSnapshot: () => boolean;
 }>;

@@ -12,7 +12,7 @@ import { type Ration, TokenBuckets } from './token-buckets.ts';
 
 const PLENTY: Ration = { burst: 1e6, perSecond: 1e6 };
 
-/** A stream on an accepted socket, and the other end of that. */
+/** Returns a stream over an accepted socket, and the client socket. */
 async function pair(time = new TokenBuckets(PLENTY)) {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -31,7 +31,7 @@ async function pauseAWhile(stream: RationedStream): Promise<void> {
   stream.resume();
 }
 
-it('hands on all that came before the end, in order, however it is paused and whenever it is trusted', async () => {
+it("delivers all data in order, regardless of pauses and of when it is trusted", async () => {
   const sent = fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 8 });
   await fc.assert(
     fc.asyncProperty(sent, fc.nat(20), fc.infiniteStream(fc.boolean()), async (sizes, trustedAt, pauses) => {
@@ -51,7 +51,7 @@ it('hands on all that came before the end, in order, however it is paused and wh
   );
 });
 
-it('sends what is written to it, and its end', async () => {
+it("forwards writes and end to the socket", async () => {
   const { stream, other } = await pair();
   stream.resume().end('last');
   expect(String(await buffer(other))).toBe('last');
@@ -60,7 +60,7 @@ it('sends what is written to it, and its end', async () => {
 it.each([
   ['before the handshake is done', MAX_HANDSHAKE_BYTES, false],
   ['after it', MAX_STRANGER_BYTES, true],
-])('takes so many bytes of a stranger %s, and closes', async (_when, most, isSecured) => {
+])("closes at the byte limit for an unauthenticated peer %s", async (_when, most, isSecured) => {
   const { stream, other } = await pair();
   if (isSecured) stream.secured();
   let heard = 0;
@@ -71,7 +71,7 @@ it.each([
   expect(heard).toBeLessThan(most + 2_048);
 });
 
-it('counts the time of its readers for the address, which waits for what it owes, and gets it back once it is trusted', async () => {
+it("charges processing time to the address, stalls while it is overdrawn and refunds it on trust", async () => {
   const time = new TokenBuckets({ burst: 10, perSecond: 0.001 });
   const { stream, other } = await pair(time);
   let slices = 0;
@@ -87,14 +87,14 @@ it('counts the time of its readers for the address, which waits for what it owes
   expect(time.waitOf('there', performance.now())).toBe(0);
 });
 
-it('is closed with its socket, also while nobody reads it', async () => {
+it("closes with its socket even if it is not being read", async () => {
   const { stream, other, socket } = await pair();
   other.write('unread');
   socket.destroy();
   await once(stream, 'close');
 });
 
-it('is closed by writing where the other side has gone, also while what that sent last is not read', async () => {
+it("closes on writing to a disconnected peer even with unread input", async () => {
   const { stream, other, socket } = await pair();
   other.end('unread');
   await once(socket, 'readable');
@@ -102,7 +102,7 @@ it('is closed by writing where the other side has gone, also while what that sen
   await expect.poll(() => (stream.write('more'), stream.destroyed)).toBe(true);
 });
 
-it('bears a broken record of TLS right after a write of nothing', async () => {
+it("survives a corrupt TLS record right after an empty write", async () => {
   const { stream, other } = await pair();
   const credentials = credentialsOf(await new TestShop().identityOf('a'));
   const tls = secureAccepted(stream, credentials, ['test']).on('error', () => undefined);

@@ -1,7 +1,8 @@
 /**
- * Stands between a socket and TLS while the other side is a stranger. On a socket of its own TLS reads up to 2 MiB in one turn of the
- * event loop and tells of nothing but what it has decrypted: a long chain of certificates holds the loop for half a second, and
- * key updates (RFC 8446 §4.6.3) for longer. Here it gets a slice a turn, for as long as the address has time left, and so many bytes in all.
+ * Sits between a socket and TLS to throttle unauthenticated peers. On a plain socket, TLS reads up to 2 MiB
+ * per event loop turn and reports only decrypted data, so a long certificate chain can block the loop for
+ * half a second, and key updates (RFC 8446 §4.6.3) for longer. This stream feeds TLS one slice per turn,
+ * within a time budget per address and a byte limit per connection.
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -10,19 +11,25 @@ import type { TLSSocket } from 'node:tls';
 import type { Ration, TokenBuckets } from './token-buckets.ts';
 
 /**
- * In ms of the event loop, for each address: a twentieth of it, and some twenty handshakes at once. What a byte costs is its sender's
- * choice, so time is what is counted.
+ * Event loop ms per address: 5% sustained, with a burst of about twenty handshakes. Time is metered rather
+ * than bytes, because the sender controls how much a byte costs.
  */
 export const OF_A_STRANGER: Ration = { burst: 100, perSecond: 50 };
-/** Ours take 1 to 3 kB. A chain of certificates is checked in one piece, however it is sliced. */
+/**
+ * Our handshakes take 1 to 3 kB. The limit matters because a certificate chain is verified in one go, however
+ * it is sliced.
+ */
 export const MAX_HANDSHAKE_BYTES = 8 * 1024;
-/** Of a connection, until it is trusted. The longest hello takes a quarter of it; to wait ten minutes for consent, 6 kB. */
+/**
+ * Per connection, until it is trusted. The largest hello uses a quarter of this, and ten minutes of waiting
+ * for approval 6 kB.
+ */
 export const MAX_STRANGER_BYTES = 256 * 1024;
 const SLICE_BYTES = 2 * 1024;
-/** Counted for one slice at most: this computer may have slept in the middle of it. */
+/** Cap per slice, in case the machine slept while processing it. */
 const MAX_CHARGE_MS = 250;
 
-/** Emits 'excess' where more was sent than a stranger may; it is closed then. Errors of the socket close it, too. */
+/** Emits 'excess' and closes if the peer exceeds the byte limit. Socket errors close it too. */
 export class RationedStream extends Duplex {
   readonly #socket: Socket;
   readonly #time: TokenBuckets;
@@ -32,7 +39,10 @@ export class RationedStream extends Duplex {
   #chargedMs = 0;
   #wake: () => void = () => undefined;
 
-  /** Takes over `socket`, which may be connecting yet. @param time ms of the event loop, of which `address` is charged */
+  /**
+   * Takes ownership of `socket`, which may still be connecting.
+   * @param budget event loop time in ms, charged to `address`
+   */
   constructor(socket: Socket, time: TokenBuckets, address: string) {
     super();
     this.#socket = socket.setNoDelay(true);
@@ -40,12 +50,12 @@ export class RationedStream extends Duplex {
     this.#address = address;
     this.on('resume', () => this.#wake());
     socket.on('error', () => this.destroy());
-    // What came before a proper end is still handed on.
+    // After a clean end, buffered data is still delivered.
     socket.on('close', () => socket.readableEnded || this.destroy());
     void this.#pump();
   }
 
-  /** `tls` was made on this stream, and knows no addresses by itself: it tells the socket's from now on. */
+  /** Call with the TLS socket built on this stream, to make it report the underlying socket's addresses. */
   carries(tls: TLSSocket): void {
     for (const name of ['localAddress', 'localPort', 'remoteAddress', 'remotePort'] as const) {
       Object.defineProperty(tls, name, { get: () => this.#socket[name] });
@@ -53,18 +63,20 @@ export class RationedStream extends Duplex {
     skipEmptyWrites(tls);
   }
 
-  /** The handshake is done. */
+  /** Raises the byte limit after the TLS handshake. */
   secured(): void {
     this.#maxBytes = Math.max(this.#maxBytes, MAX_STRANGER_BYTES);
   }
 
-  /** The other side has proved that it belongs: nothing is counted any more, and its address gets back what was. */
+  /** Lifts all limits for an authenticated peer and refunds the time charged to its address. */
   trust(): void {
     this.charge(-this.#chargedMs);
     this.#maxBytes = Infinity;
   }
 
-  /** Counts so many ms for its address, unless it is trusted: also for work that it causes later, which cannot be timed here. */
+  /**
+   * Charges `ms` to the address unless the peer is trusted. Also for deferred work that cannot be timed here.
+   */
   charge(ms: number): void {
     if (this.#isTrusted) return;
     this.#time.charge(this.#address, ms, performance.now());
@@ -72,7 +84,7 @@ export class RationedStream extends Duplex {
   }
 
   override _read(): void {
-    // What there is, is pushed whenever the stream flows.
+    // `#pump` pushes data whenever the stream is flowing.
   }
 
   override _write(chunk: Buffer, _encoding: unknown, done: () => void): void {
@@ -94,7 +106,7 @@ export class RationedStream extends Duplex {
     return this.#maxBytes === Infinity;
   }
 
-  /** A stream that flows hands on what is pushed at once, so that the time of `push` is all that TLS and its readers take for it. */
+  /** A flowing stream emits synchronously, so timing `push` covers the work of TLS and its readers. */
   async #pump(): Promise<void> {
     for await (const chunk of this.#chunks()) {
       for (let rest = chunk; rest.length > 0;) {
@@ -117,7 +129,7 @@ export class RationedStream extends Duplex {
     }
   }
 
-  /** What has to be waited for before the next slice; null: nothing. */
+  /** Returns a promise to await before the next slice, or null if it can be pushed now. */
   #obstacle(): Promise<void> | null {
     if (this.destroyed) return null;
     if (this.readableFlowing !== true) return new Promise((resolve) => (this.#wake = resolve));
@@ -137,8 +149,9 @@ export class RationedStream extends Duplex {
 }
 
 /**
- * On a stream of JavaScript, Node's TLS does not wait for a write of nothing, as HTTP makes at the end of a file. An alert that follows it
- * within a turn is a second write beside the first, and an assertion in `JSStreamSocket` ends the process (Node 20 and 24).
+ * Over a JavaScript stream, Node's TLS does not wait for an empty write, which HTTP makes at the end of a
+ * file. An alert in the same turn then starts a concurrent write, and an assertion in `JSStreamSocket` aborts
+ * the process (Node 20 and 24).
  */
 function skipEmptyWrites(tls: TLSSocket): void {
   const [write, writev] = [tls._write.bind(tls), tls._writev?.bind(tls)];

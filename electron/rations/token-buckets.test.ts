@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { TokenBuckets } from './token-buckets.ts';
 
-it('one address gets its burst at once and then its share, and others theirs all the same', () => {
+it("allows each address its burst and then its refill rate", () => {
   const limit = new TokenBuckets({ burst: 3, perSecond: 2 });
   const tries = (address: string, now: number) =>
     Array.from({ length: 5 }, () => limit.admits(address, now)).filter(Boolean).length;
@@ -12,7 +12,7 @@ it('one address gets its burst at once and then its share, and others theirs all
   expect(tries('a', 60_000)).toBe(3);
 });
 
-it('forgets whoever was quiet for longest, so that many addresses take no more room', () => {
+it("evicts the least recently used address to bound memory", () => {
   const limit = new TokenBuckets({ burst: 1, perSecond: 0 });
   expect([limit.admits('first', 0), limit.admits('first', 0)]).toEqual([true, false]);
   for (let n = 0; n < 255; n++) limit.admits(`other ${n}`, 0);
@@ -21,7 +21,7 @@ it('forgets whoever was quiet for longest, so that many addresses take no more r
   expect(limit.admits('first', 0)).toBe(true);
 });
 
-it('who took more than there was waits until it is made up for, and nobody else does', () => {
+it("throttles only the address that overdrew its bucket", () => {
   const buckets = new TokenBuckets({ burst: 100, perSecond: 50 });
   buckets.charge('a', 100, 0);
   expect(buckets.waitOf('a', 0)).toBe(0);

@@ -1,12 +1,12 @@
-/** How much of something each address may have: a token bucket for each. No clock of its own: `now` is in ms, monotonic. */
+/** One token bucket per address. Callers pass `now` as monotonic time in ms. */
 
-/** Addresses remembered; the one that was quiet for longest is forgotten first. */
+/** Beyond this, the least recently used address is evicted. */
 const MAX_ADDRESSES = 256;
 
 export type Ration = Readonly<{
-  /** Tokens at once, after a quiet time. */
+  /** Bucket capacity. */
   burst: number;
-  /** Tokens a second from then on. */
+  /** Refill rate. */
   perSecond: number;
 }>;
 
@@ -14,21 +14,21 @@ type Bucket = Readonly<{ tokens: number; at: number }>;
 
 export class TokenBuckets {
   readonly #ration: Ration;
-  /** In the order of their last use. */
+  /** Least recently used first. */
   readonly #buckets = new Map<string, Bucket>();
 
   constructor(ration: Ration) {
     this.#ration = ration;
   }
 
-  /** Takes one token, if that address has one. */
+  /** Takes one token if available. */
   admits(address: string, now: number): boolean {
     const admitted = this.#tokens(address, now) >= 1;
     this.charge(address, admitted ? 1 : 0, now);
     return admitted;
   }
 
-  /** Takes tokens for what is done already: what the address has not got, it owes. */
+  /** Charges for work already done. The balance may go negative. */
   charge(address: string, tokens: number, now: number): void {
     const left = this.#tokens(address, now) - tokens;
     this.#buckets.delete(address);
@@ -37,7 +37,7 @@ export class TokenBuckets {
     if (this.#buckets.size > MAX_ADDRESSES && oldest !== undefined) this.#buckets.delete(oldest);
   }
 
-  /** Ms until that address owes nothing; 0 where it does not. */
+  /** Returns the ms until the balance is no longer negative. */
   waitOf(address: string, now: number): number {
     const tokens = this.#tokens(address, now);
     return tokens >= 0 ? 0 : (-tokens / this.#ration.perSecond) * 1_000;

@@ -3,7 +3,7 @@ import { type Checkpoint, verdictOf } from './agreement.ts';
 
 const VOTERS = ['a', 'b', 'c', 'd', 'e'];
 
-/** One letter a node, in order: the digest it told of entry 10; `.` on and still silent, `-` off. */
+/** One character per node: its digest at entry 10, `.` if connected but yet to report, or `-` if offline. */
 function verdict(told: string, voters = VOTERS.slice(0, told.length), self = 'a') {
   const nodes = VOTERS.slice(0, told.length);
   const at = (id: string) => told[nodes.indexOf(id)] ?? '-';
@@ -18,33 +18,33 @@ function verdict(told: string, voters = VOTERS.slice(0, told.length), self = 'a'
   );
 }
 
-describe('a replica', () => {
-  it.each(['x', 'xxx', 'xx-', 'x--', 'x..', 'xxy', 'xxxyy', '...', '-xx'])('goes on among %s', (told) => {
+describe("checkDivergence", () => {
+  it.each(['x', 'xxx', 'xx-', 'x--', 'x..', 'xxy', 'xxxyy', '...', '-xx'])("finds no local divergence in %s", (told) => {
     expect(verdict(told)).toBe('same');
   });
 
-  it.each(['xyy', 'xyyy-', 'xyyyz', 'xxyyy'])('knows that it is the one that is wrong among %s', (told) => {
+  it.each(['xyy', 'xyyy-', 'xyyyz', 'xxyyy'])("detects local divergence in %s", (told) => {
     expect(verdict(told)).toBe('differs');
   });
 
-  it.each(['xy-', 'xyz', 'xxyy-', 'xxyyz', 'xy'])('cannot know who is right among %s', (told) => {
+  it.each(['xy-', 'xyz', 'xxyy-', 'xxyyz', 'xy'])("reports a split in %s", (told) => {
     expect(verdict(told)).toBe('split');
   });
 
-  it.each(['xy.', 'xxyy.', 'xx.yy', 'xy...'])('waits for those who have yet to tell among %s', (told) => {
+  it.each(['xy.', 'xxyy.', 'xx.yy', 'xy...'])("waits for missing reports in %s", (told) => {
     expect(verdict(told)).toBe('open');
   });
 
-  it('that does not vote is judged by those who do, and judges nobody', () => {
+  it("compares a learner with the voters and ignores learner digests", () => {
     expect(verdict('xyyy', ['b', 'c', 'd'])).toBe('differs');
     expect(verdict('xxxy', ['a', 'b', 'c'])).toBe('same');
     expect(verdict('xyyyy', ['a'])).toBe('same');
     expect(verdict('xxxy', ['b', 'c', 'd'])).toBe('same');
-    // A lone voter's word against one's own.
+    // A single voter cannot outvote the local node.
     expect(verdict('xy', ['b'])).toBe('split');
   });
 
-  it('waits for nobody who has gone past without telling', () => {
+  it("does not wait for a peer that skipped the checkpoint", () => {
     const peers = new Map([
       ['b', [{ index: 10, digest: 'y' }]],
       ['c', [{ index: 20, digest: 'x' }]],
@@ -53,7 +53,7 @@ describe('a replica', () => {
     expect(verdictOf({ own, peers }, 'a', ['a', 'b', 'c'], new Set(['b', 'c']))).toBe('split');
   });
 
-  it('compares each index with the same index', () => {
+  it("compares digests only at the same index", () => {
     const own = [
       { index: 10, digest: 'x' },
       { index: 20, digest: 'y' },

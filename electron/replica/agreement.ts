@@ -1,30 +1,26 @@
 /**
- * Whether replicas that applied the same entries hold the same records. The log makes sure that they apply
- * the same; that this comes to the same is up to a program and a memory that may have a fault, and is
- * therefore compared. Pure.
+ * Checks that replicas which applied the same entries have the same state. Raft guarantees identical logs,
+ * but a bug or faulty memory can still make states diverge. Pure.
  */
 import type { Index, NodeId } from '../raft/types.ts';
 
-/** What a replica's state amounted to when it had applied that entry (`Machine.digest`). */
+/** The state digest after applying entry `index` (`StateMachine.digest`). */
 export type Checkpoint = Readonly<{ index: Index; digest: string }>;
 
 /**
- * `differs`: most voters, and at least two, hold another state, so this one is wrong. `split`: they contradict each other
- * and no state can have most of them, so nobody knows which is right. `open`: that is so until somebody who is
- * there has told what it holds.
+ * - `differs`: a majority of voters, and at least two, share another digest, so this replica is wrong.
+ * - `split`: digests conflict and none can reach a majority.
+ * - `open`: undecided until more connected voters report.
  */
 export type Verdict = 'same' | 'differs' | 'split' | 'open';
 
 export type Told = Readonly<{
   own: readonly Checkpoint[];
-  /** What each of the others told, those not heard of left out. */
+  /** Checkpoints by peer. Omits peers that have not reported. */
   peers: ReadonlyMap<NodeId, readonly Checkpoint[]>;
 }>;
 
-/**
- * Compares wherever something is known of the same index.
- * @param connected whoever is among these and has not told yet is waited for
- */
+/** Compares digests at each local checkpoint and returns the worst verdict. */
 export function verdictOf(
   told: Told,
   self: NodeId,
@@ -55,7 +51,7 @@ function verdictAt(
   const same = votes.get(own.digest) ?? 0;
   votes.delete(own.digest);
   const other = Math.max(0, ...votes.values());
-  // One against one: whose memory is at fault is anybody's guess.
+  // Require two, because one against one does not show which replica is faulty.
   if (other >= Math.max(2, majority)) return 'differs';
   if (other === 0 || same >= majority) return 'same';
   return Math.max(same, other) + awaited >= Math.max(2, majority) ? 'open' : 'split';

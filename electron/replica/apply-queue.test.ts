@@ -10,7 +10,7 @@ const snapshot: SnapshotMeta = {
   configuration: { voters: ['a'], outgoing: [], learners: [] },
 };
 
-// Where a slice ends must not depend on what else the machine has to do.
+// A fake clock keeps slice boundaries independent of machine load.
 let now = 0;
 const take = (ms: number) => void (now += ms);
 beforeEach(() => void vi.spyOn(performance, 'now').mockImplementation(() => now));
@@ -41,7 +41,7 @@ function queue(on: Doings = {}) {
 const idle = ({ told }: { told: unknown[] }, last: number) =>
   expect.poll(() => told.includes(last) && told.at(-1) === 'slice').toBe(true);
 
-it('keeps the order of entries and snapshots, and applies nothing within the call', async () => {
+it("applies entries and snapshots in order, never synchronously", async () => {
   const one = queue({ restore: () => new Promise((resolve) => setImmediate(resolve)) });
   one.made.push({ entries: entries(1, 2) });
   expect(one.told).toEqual([]);
@@ -52,11 +52,11 @@ it('keeps the order of entries and snapshots, and applies nothing within the cal
   expect(one.told).toEqual([1, 2, 'slice', 'restored', 'slice', 10, 'slice']);
 });
 
-it('applies nothing that a snapshot holds which came in meanwhile, and waits for none of it', async () => {
+it("skips queued entries that a snapshot supersedes", async () => {
   const one = queue({
     apply: (index) => {
       take(10);
-      // Told in the middle of a long batch.
+      // The snapshot arrives in the middle of a long batch.
       if (index === 2) setImmediate(() => one.made.push({ snapshot }));
     },
   });
@@ -72,7 +72,7 @@ it('applies nothing that a snapshot holds which came in meanwhile, and waits for
   expect(one.made.waitingBytes).toBe(0);
 });
 
-it.each([60, 3, 1])('never holds the event loop with a long log that came in batches of %i', async (size) => {
+it.each([60, 3, 1])("yields to the event loop during a long log in batches of %i", async (size) => {
   let [inThisTurn, most] = [0, 0];
   const one = queue({
     apply: () => {
@@ -86,7 +86,7 @@ it.each([60, 3, 1])('never holds the event loop with a long log that came in bat
   expect(most).toBe(2);
 });
 
-it('never holds the event loop with a single large entry: what is done for it before has slices too', async () => {
+it("yields to the event loop while preparing a large entry", async () => {
   let steps = 0;
   const one = queue({
     *prepare() {
@@ -104,7 +104,7 @@ it('never holds the event loop with a single large entry: what is done for it be
   expect(one.told.filter((what) => what === 1)).toEqual([1]);
 });
 
-it('applies nothing behind what failed', async () => {
+it("applies nothing after a failure", async () => {
   const one = queue({
     apply: (index) => {
       if (index === 2) throw new Error('cannot be applied');
@@ -117,7 +117,7 @@ it('applies nothing behind what failed', async () => {
   expect(one.told).toEqual([1, 'Error: cannot be applied']);
 });
 
-it('stops: what waits is not applied any more', async () => {
+it("drops queued entries when stopped", async () => {
   const one = queue();
   one.made.push({ entries: entries(1, 1) });
   one.made.push({ entries: entries(2, 2) });

@@ -1,6 +1,6 @@
 /**
- * Applies committed entries and installs snapshots in order, in slices, so that a long log or a
- * large snapshot never holds the event loop.
+ * Applies committed entries and installs snapshots in order. Works in time slices so that a long log or a
+ * large snapshot never blocks the event loop.
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import { entryBytes } from '../raft/log.ts';
@@ -20,7 +20,7 @@ export class ApplyQueue {
   readonly #afterSlice: () => void;
   readonly #failed: (cause: unknown) => void;
   #work: Work[] = [];
-  /** Of the entries in it, and of those under way that are still to be applied. */
+  /** Bytes of queued entries, and of unapplied entries in the current batch. */
   #waitingBytes = 0;
   #underWayBytes = 0;
   #sliceEnd = 0;
@@ -29,10 +29,10 @@ export class ApplyQueue {
 
   constructor(
     on: Readonly<{
-      /** What can be done for an entry before it is applied: others may have a turn after each step. */
+      /** Preparatory work for an entry. The queue may yield to the event loop after each step. */
       prepare: (entry: Entry) => Iterator<unknown>;
       applyEntry: (entry: Entry) => void;
-      /** `goOn` is false once the queue has been stopped. */
+      /** `shouldContinue` returns false once the queue has been stopped. */
       restore: (snapshot: SnapshotMeta, goOn: () => boolean) => Promise<void>;
       /** Called after each slice of entries, and after each restore. */
       afterSlice: () => void;
@@ -46,20 +46,20 @@ export class ApplyQueue {
     this.#failed = on.failed;
   }
 
-  /** How much the entries are that wait. */
+  /** Total size of the entries not yet applied. */
   get waitingBytes(): number {
     return this.#waitingBytes + this.#underWayBytes;
   }
 
   push(work: Work): void {
-    // It holds what they would do.
+    // A snapshot supersedes all queued work.
     if ('snapshot' in work) this.#clear();
     this.#work.push(work);
     this.#waitingBytes += bytesOf(work);
     this.#busy ??= this.#drain();
   }
 
-  /** Stops after the slice under way and resolves then. */
+  /** Stops after the current slice and then resolves. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#busy;
@@ -72,9 +72,9 @@ export class ApplyQueue {
 
   async #drain(): Promise<void> {
     try {
-      // Never within `push`: whoever pushes may be in the middle of something that applying would disturb.
+      // Never apply synchronously in `push`: the caller may not be re-entrant.
       await Promise.resolve();
-      // One for all batches that wait: nobody else has a turn between two of them.
+      // Queued batches share one deadline, because the loop does not yield between them.
       this.#sliceEnd = performance.now() + SLICE_MS;
       for (let work = this.#work.shift(); work !== undefined && !this.#stopped; work = this.#work.shift()) {
         this.#underWayBytes = bytesOf(work);
@@ -86,17 +86,17 @@ export class ApplyQueue {
       }
       this.#busy = null;
     } catch (cause) {
-      // #busy stays set: nothing may be applied behind a gap.
+      // #busy stays set so that nothing is applied after a gap.
       this.#failed(cause);
     }
   }
 
-  /** A method, because the flag changes behind the compiler's back while work is under way. */
+  /** A method, so that TypeScript does not narrow the flag across awaits. */
   #halted(): boolean {
     return this.#stopped;
   }
 
-  /** A snapshot came in meanwhile: nothing is left before it. */
+  /** Whether a newly queued snapshot supersedes the current batch. */
   #isSuperseded(): boolean {
     const [next] = this.#work;
     return next !== undefined && 'snapshot' in next;
@@ -116,7 +116,10 @@ export class ApplyQueue {
     return performance.now() >= this.#sliceEnd;
   }
 
-  /** Ends the slice, and begins another once the others had their turn: false where nothing is to be applied any more. */
+  /**
+   * Ends the slice, yields to the event loop and starts the next. Returns false if the batch should be
+   * abandoned.
+   */
   async #goesOn(): Promise<boolean> {
     this.#afterSlice();
     await turn();

@@ -1,4 +1,3 @@
-/** Archives: what was filed is found again, is the same on every node, and is not believed where it is not what it says. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
@@ -21,7 +20,7 @@ const record = (id: string, note = ''): Job =>
     ...{ status: 'Done', print: null, createdAt: 1, completedAt: 2 },
   });
 
-/** Ids that come again, and notes long enough that segments end by length as well as by number. */
+/** Includes repeated ids, and notes long enough that segments fill by size as well as by count. */
 const records = fc.array(
   fc
     .tuple(fc.integer({ min: 1, max: 400 }), fc.constantFrom('', 'a line\nof two', 'ß漢'.repeat(300)))
@@ -37,8 +36,8 @@ function restored(from: SegmentedArchive<'jobs'>) {
   return copy;
 }
 
-describe('an archive', () => {
-  it('gives back what was filed, at its place and by its id the newest', () => {
+describe("SegmentedArchive", () => {
+  it("returns records by position, and the newest one by id", () => {
     fc.assert(
       fc.property(records, (all) => {
         const { filed } = archive();
@@ -52,7 +51,7 @@ describe('an archive', () => {
     );
   });
 
-  it('comes to the same where records are written before they are added, and where some of those never are', () => {
+  it("reaches the same state when records are prepared in advance, even if some are never added", () => {
     fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, together, lost) => {
         const [plain, ahead] = [archive(), archive()];
@@ -70,7 +69,7 @@ describe('an archive', () => {
     );
   });
 
-  it('is as text, stretch by stretch, what was filed', () => {
+  it("returns all records as text, one range at a time", () => {
     fc.assert(
       fc.property(records, fc.nat(700), (all, from) => {
         const { filed } = archive();
@@ -90,7 +89,7 @@ describe('an archive', () => {
     );
   });
 
-  it('is the same when it comes from a snapshot, and goes on the same', () => {
+  it("restores from a snapshot and stays identical after further appends", () => {
     fc.assert(
       fc.property(records, records, (before, after) => {
         const one = archive();
@@ -111,7 +110,7 @@ describe('an archive', () => {
     );
   });
 
-  it('takes a tenth of the room of its text once it is packed', () => {
+  it("compresses to less than a tenth of the text size", () => {
     const { filed } = archive();
     for (let n = 1; n <= 2_560; n++) filed.add(record(String(n), `weighed on the kitchen scale, time ${n}`));
     const { segments, open } = filed.freeze();
@@ -122,7 +121,7 @@ describe('an archive', () => {
     );
   });
 
-  it('believes no segment that does not follow, or is not what it says', () => {
+  it("rejects an out-of-order or corrupt segment", () => {
     const { filed } = archive();
     for (let n = 1; n <= 512; n++) filed.add(record(String(n)));
     const [first, second] = filed.freeze().segments;
@@ -140,7 +139,7 @@ describe('an archive', () => {
     expect(() => assertWhole('jobs', first!)).not.toThrow();
   });
 
-  it('of activities finds each by its number', () => {
+  it("finds activities by number", () => {
     const filed = new SegmentedArchive('activity', new Digest());
     const rest = {
       at: 1,

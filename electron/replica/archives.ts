@@ -1,8 +1,7 @@
 /**
- * What is over, kept small: records in the order in which they came in, as segments of text that are sealed under
- * their SHA-256 and packed once they are full. The state's digest counts a sealed segment as one item, so that a node
- * that starts with a hundred thousand records has hundreds of items to look at. Which records a segment holds follows
- * from the records alone, so every node seals the same.
+ * Compact storage for finished records. Records are appended to text segments, which are hashed (SHA-256) and
+ * compressed once full. A sealed segment is a single digest item, so loading 100,000 records hashes only
+ * hundreds of items. Segment boundaries depend on the records alone, so all nodes seal identical segments.
  */
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { ArchiveName, Archived, Stretch } from '../../shared/domain/model.ts';
@@ -12,13 +11,13 @@ import { StateError } from './errors.ts';
 import { isFull, Packing } from './packing.ts';
 import { hasItsIds, inflate, isNumbered, type Segment, segmentItem } from './segments.ts';
 
-/** Unpacked segments that are kept: reading on where one was costs nothing. */
+/** Number of decompressed segments cached for sequential reads. */
 const KEPT = 4;
 
-/** Everything of an archive as it is now, for a snapshot. */
+/** A point-in-time copy of an archive, for a snapshot. */
 export type FrozenArchive = Readonly<{ segments: readonly Segment[]; open: readonly string[] }>;
 
-/** A record that is in no full segment yet. */
+/** A record that is not yet in a sealed segment. */
 class Open implements Item {
   hash: string | null = null;
   place = 0;
@@ -42,11 +41,11 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   readonly #name: A;
   readonly #items: Items;
   readonly #segments: Segment[] = [];
-  /** The newest records, which fill no segment yet. */
+  /** The newest records, not yet sealed. */
   #open: Open[] = [];
   #openIds: string[] = [];
   #openCharacters = 0;
-  /** Where the newest record of each id is. */
+  /** Position of the newest record with each id. */
   readonly #positions = new Map<string, number>();
   readonly #unpacked = new Map<Segment, readonly string[]>();
   readonly #written = new WeakMap<Archived[A], string>();
@@ -90,21 +89,21 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     return line === undefined ? undefined : this.#record(line);
   }
 
-  /** Up to a segment. It is not kept: whoever searches reads each one once. */
+  /** Returns up to one segment of text before `end`. Not cached, because a search reads each segment once. */
   stretch(end: number): Stretch {
     const sealed = this.#sealed;
     if (end > sealed) return { first: sealed, text: linesOf(this.#open.slice(0, end - sealed)).join('\n') };
     const segment = this.#segmentOf(end - 1);
     if (segment === undefined) return { first: 0, text: '' };
     const text = (this.#unpacked.get(segment) ?? [inflate(segment.bytes)]).join('\n');
-    // Whoever has come to the middle of a segment has seen its end.
+    // The caller reads backwards and has already seen the records from `end` on.
     const lines = end - segment.first;
     return { first: segment.first, text: lines === segment.count ? text : firstLines(text, lines) };
   }
 
   /**
-   * Puts records into words that will be added next, and packs the segments that they fill, in steps: of many, each can have
-   * a turn of its own.
+   * Serialises records that are about to be added and compresses the segments they will fill. Yields between
+   * steps so that a large batch does not block the event loop.
    */
   write(records: readonly Archived[A][]): Generator<undefined, void> {
     const lines = linesOf(this.#open);
@@ -124,15 +123,15 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     this.#addLine(record.id, this.#written.get(record) ?? canonical(record));
   }
 
-  /** Puts back a record of a snapshot that was in no full segment yet. */
+  /** Restores an unsealed record from a snapshot. */
   restoreLine(line: string): void {
     this.#addLine(this.#record(line).id, line);
   }
 
   /**
-   * Puts back a full segment of a snapshot. What it holds was looked at when the snapshot was written (`recount.ts`), and is
-   * covered by the checksum of its file: a long history has hundreds, and to unpack them all would keep a start waiting.
-   * @throws StateError where it does not follow, or has not as many ids as records
+   * Restores a sealed segment from a snapshot without decompressing it, which would slow down startup. Its
+   * content was verified when the snapshot was written and is covered by the file's checksum.
+   * @throws StateError if the segment is out of order, or its id count differs from its record count
    */
   restoreSegment(segment: Segment): void {
     if (segment.first !== this.length || this.#open.length > 0)
@@ -159,7 +158,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
     if (isFull(this.#open.length, this.#openCharacters)) this.#close();
   }
 
-  /** The open records become a segment. */
+  /** Seals the open records into a segment. */
   #close(): void {
     const first = this.#sealed;
     for (const record of this.#open) this.#items.remove(record);
@@ -212,7 +211,7 @@ export class SegmentedArchive<A extends ArchiveName> implements Filed<Archived[A
   }
 }
 
-/** A record that is in no full segment yet, as the digest counts it. */
+/** Digest text of an unsealed record. */
 export const archivedItem = (name: ArchiveName, position: number, line: string) =>
   `archived ${name} ${position} ${line}`;
 

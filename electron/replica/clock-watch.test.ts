@@ -4,8 +4,8 @@ import { openShop } from './testing/shop.ts';
 
 const HOUR = 3_600_000;
 
-describe('a wall clock', () => {
-  it('was set where it made a step, forth or back, and not where it drifts however far', () => {
+describe("ClockJumpDetector", () => {
+  it("detects jumps in both directions but ignores drift", () => {
     const time = { wall: 1_700_000_000_000, monotonic: 0 };
     const watch = new ClockWatch({ wall: () => time.wall, monotonic: () => time.monotonic });
     const after = (off: number) => {
@@ -18,13 +18,13 @@ describe('a wall clock', () => {
   });
 });
 
-describe('a workstation that missed how another one is', () => {
-  it('asks, and need not wait until that is repeated', async () => {
+describe("a workstation that missed a peer status", () => {
+  it("requests it without waiting for the periodic update", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [one = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
     await shop.stop(one);
-    // As where a link of its last boot is still open: nobody notices that it came.
+    // Simulates a connection left open from the previous boot, so the peer does not notice the restart.
     let hasAsked = false;
     shop.meddle((from, to, message) => {
       if (message.type !== 'status') return 'pass';
@@ -36,8 +36,8 @@ describe('a workstation that missed how another one is', () => {
   });
 });
 
-describe('a workstation whose clock is set in a shop at rest', () => {
-  it('and the others know within a second how their clocks stand to each other', async () => {
+describe("a clock change in an idle shop", () => {
+  it("updates the clock offsets on both sides within a second", async () => {
     const shop = await openShop();
     await shop.ready();
     await shop.run(2_000);

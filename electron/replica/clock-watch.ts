@@ -1,7 +1,7 @@
-/** Notices that this computer's wall clock was set: what was said and heard about clocks until then no longer holds. */
+/** Detects wall clock jumps, which invalidate the measured clock offsets between peers. */
 import type { Clock } from './stamps.ts';
 
-/** Ms. Less is what a clock drifts, or is trimmed by. */
+/** Smaller changes are drift or NTP slewing. */
 const STEP_MS = 1_000;
 
 export class ClockWatch {
@@ -13,7 +13,10 @@ export class ClockWatch {
     this.#lead = clock.wall() - clock.monotonic();
   }
 
-  /** Since the last call. Also after sleep, where the system's monotonic clock stands still meanwhile. */
+  /**
+   * Whether the clock jumped since the last call. Also true after sleep on systems that pause the monotonic
+   * clock.
+   */
   wasSet(): boolean {
     const before = this.#lead;
     this.#lead = this.#clock.wall() - this.#clock.monotonic();

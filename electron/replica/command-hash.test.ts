@@ -11,8 +11,8 @@ const batches = commandLogs.map((log) => ({
   commands: log.filter((command) => command.type !== 'batch'),
 }));
 
-describe('the hash of a batch', () => {
-  it('is that of its canonical text', () => {
+describe("batch hash", () => {
+  it("equals the hash of the canonical text", () => {
     fc.assert(
       fc.property(batches, (batch) => {
         expect(commandHash(lean(batch))).toBe(hash('sha256', canonical(lean(batch))));

@@ -1,4 +1,7 @@
-/** What tells a command that is repeated under its key from another one (`keys.ts`). The same in every version: it is part of the state. */
+/**
+ * Distinguishes a retry from a different command under the same idempotency key. The hash is replicated
+ * state, so it must not change between versions.
+ */
 import { createHash, hash } from 'node:crypto';
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { Batch } from '../../shared/domain/commands.ts';
@@ -9,7 +12,7 @@ export function commandHash(command: object): string {
   return hash('sha256', canonical(command));
 }
 
-/** `commandHash(lean(batch))` in steps, one a command. */
+/** Computes `commandHash` of a batch with defaults omitted, yielding after each command. */
 export function* batchHashSteps({ commands }: Batch): Generator<undefined, string> {
   const sha256 = createHash('sha256').update('{"commands":[');
   for (const [position, command] of commands.entries()) {

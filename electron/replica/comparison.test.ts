@@ -7,7 +7,7 @@ import { addPrinter } from './testing/workplace.ts';
 const EVERY = 8;
 const MODEL = 'MK4';
 
-/** A shop of these, in whose records stands one printer. */
+/** Starts a shop with the given nodes and one printer. */
 async function shopOf(ids: readonly string[]): Promise<Shop> {
   const shop = await openShop({ digestEntries: EVERY }, [...ids]);
   await shop.ready();
@@ -16,7 +16,7 @@ async function shopOf(ids: readonly string[]): Promise<Shop> {
   return shop;
 }
 
-/** That workstation's log says another model, as a bad memory would have it: its checksums are in order. */
+/** Changes the printer model in a node's log without breaking checksums, as faulty memory would. */
 async function alter(shop: Shop, id: string, model: string): Promise<void> {
   await shop.stop(id);
   const { storage } = shop.node(id);
@@ -27,7 +27,10 @@ async function alter(shop: Shop, id: string, model: string): Promise<void> {
   );
 }
 
-/** Writes until the next checkpoint lies behind everybody. @returns how each was answered */
+/**
+ * Writes until all nodes have passed the next checkpoint.
+ * @returns the result of each write
+ */
 async function write(shop: Shop, from: string, times = EVERY): Promise<unknown[]> {
   const answers: unknown[] = [];
   for (let n = 0; n < times; n++)
@@ -36,8 +39,8 @@ async function write(shop: Shop, from: string, times = EVERY): Promise<unknown[]
   return answers;
 }
 
-describe('a replica whose state came to differ', () => {
-  it('finds out at the next comparison and takes part no more; the others go on', async () => {
+describe("a diverged replica", () => {
+  it("stops at the next checkpoint while the others continue", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
     await alter(shop, 'b', 'MINI');
     await shop.start('b');
@@ -48,7 +51,7 @@ describe('a replica whose state came to differ', () => {
     for (const id of ['a', 'c']) expect(shop.node(id).fatal).toBeNull();
   });
 
-  it('and leads, leaves the lead to those who are right', async () => {
+  it("gives way to the majority even if it was the leader", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
     const leader = shop.leader() ?? 'a';
     await shop.stop(leader);
@@ -61,7 +64,7 @@ describe('a replica whose state came to differ', () => {
     expect(await write(shop, writer, 1)).toMatchObject([{ ok: true }]);
   });
 
-  it('with its records forgotten gets them anew from the others, and is as they are', async () => {
+  it("resyncs from its peers after its data is discarded", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
     await alter(shop, 'b', 'MINI');
     await shop.start('b');
@@ -79,8 +82,8 @@ describe('a replica whose state came to differ', () => {
   });
 });
 
-describe('replicas that contradict each other', () => {
-  it('with none in the majority take no writes and say so, until there is one again', async () => {
+describe("replicas with conflicting digests", () => {
+  it("reject writes and report a split until one digest has a majority", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
     await alter(shop, 'b', 'MINI');
     await shop.stop('c');
@@ -102,7 +105,7 @@ describe('replicas that contradict each other', () => {
     expect(await write(shop, 'a', 1)).toMatchObject([{ ok: true }]);
   });
 
-  it('are not heeded by a leader’s follower that has yet to find out', async () => {
+  it("reject writes forwarded by a follower that has not detected the split", async () => {
     const shop = await shopOf(['a', 'b', 'c']);
     await alter(shop, 'b', 'MINI');
     await shop.stop('c');
@@ -117,8 +120,8 @@ describe('replicas that contradict each other', () => {
   });
 });
 
-it('a replica that holds what the others have lost by a restored disk says so, keeps it, and is not counted on', async () => {
-  // With no checkpoint among them: by one it would count as wrong, and put its records aside.
+it("a replica with entries lost elsewhere to a disk restore reports a fork, keeps them and leaves the quorum", async () => {
+  // Avoid a checkpoint, at which the replica would count as diverged and archive its data.
   const shop = await openShop({ digestEntries: 1_000 });
   const holder = await shop.ready();
   const [restored = '', away = ''] = shop.followers();
@@ -131,7 +134,7 @@ it('a replica that holds what the others have lost by a restored disk says so, k
   await shop.ready();
   await shop.start(holder);
   const { running } = shop.node(holder);
-  await shop.until('it has found out', () => running.status().forked);
+  await shop.until('the fork is detected', () => running.status().forked);
 
   for (const asked of [() => running.barrier(), () => running.submit(addPrinter('more'))])
     expect(await shop.settled<unknown>(asked())).toMatchObject({
@@ -144,7 +147,7 @@ it('a replica that holds what the others have lost by a restored disk says so, k
   for (const other of others) expect(other.status()).toMatchObject({ forked: false, reachableVoters: 2 });
 });
 
-it('nothing is found where nothing differs, snapshots and restarts included', async () => {
+it("reports no divergence across snapshots and restarts", async () => {
   const shop = await openShop({ digestEntries: EVERY, snapshotEntries: 20 });
   await shop.ready();
   for (let round = 0; round < 4; round++) {

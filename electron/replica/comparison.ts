@@ -1,6 +1,6 @@
 /**
- * Compares this replica's state with the others' while the shop works: each tells the others what its
- * state amounted to every so many entries, and a newly connected one the last few of these.
+ * Detects state divergence at run time. Each replica broadcasts its digest at fixed entry intervals and sends
+ * its latest checkpoints to newly connected peers.
  */
 import type { Configuration, NodeId } from '../raft/types.ts';
 import { type Checkpoint, verdictOf } from './agreement.ts';
@@ -13,9 +13,9 @@ export type ComparisonOptions = Readonly<{
     connected: () => ReadonlySet<NodeId>;
   }>;
   configuration: () => Configuration;
-  /** Most of the others hold another state. */
+  /** Called when a majority has a different state. */
   differs: () => void;
-  /** `split` or `forked` is another than before. */
+  /** Called when `split` or `forked` changes. */
   changed: () => void;
 }>;
 
@@ -30,34 +30,34 @@ export class Comparison {
     this.#options = options;
   }
 
-  /** Nobody can tell whose records are right. */
+  /** Whether digests conflict with none in the majority. */
   get split(): boolean {
     return this.#split;
   }
 
   /**
-   * The shop goes on without entries that are committed here, so this replica never gets to another checkpoint. It keeps what it has, for
-   * people to export: that may be the last copy.
+   * Whether the cluster has moved on without entries that are committed here. A forked replica never reaches
+   * another checkpoint. It keeps its data for export, since that may be the last copy.
    */
   get forked(): boolean {
     return this.#forked;
   }
 
-  /** @param forked true: the leader has contradicted this log; false: there is one that has yet to */
+  /** @param forked true if the leader contradicted this log; false for a new leader that has not */
   fork(forked: boolean): void {
     if (this.#forked === forked) return;
     this.#forked = forked;
     this.#options.changed();
   }
 
-  /** This replica has got there. */
+  /** Records and broadcasts a local checkpoint. */
   reached(checkpoint: Checkpoint): void {
     this.#own = newest([...this.#own, checkpoint]);
     for (const peer of this.#options.links.connected()) this.#tell(peer, [checkpoint], false);
     this.#compare();
   }
 
-  /** Its state was replaced: what it amounted to before says nothing of it. */
+  /** Discards the local checkpoints after a snapshot has replaced the state. */
   replaced(): void {
     this.#own = [];
     this.fork(false);
@@ -65,7 +65,7 @@ export class Comparison {
     this.#compare();
   }
 
-  /** @param all of it, in place of what it told before; what somebody told who is gone holds until then */
+  /** @param all whether to replace the peer's earlier checkpoints, which otherwise outlive a disconnect */
   heard(peer: NodeId, checkpoints: readonly Checkpoint[], all: boolean): void {
     const before = all ? [] : (this.#peers.get(peer) ?? []);
     this.#peers.set(peer, newest([...before, ...checkpoints]));
@@ -76,7 +76,7 @@ export class Comparison {
     this.#tell(peer, this.#own, true);
   }
 
-  /** Whoever has not told yet is waited for no more. */
+  /** Re-evaluates without waiting for the disconnected peer. */
   down(): void {
     this.#compare();
   }
@@ -86,7 +86,7 @@ export class Comparison {
     const told = { own: this.#own, peers: this.#peers };
     const verdict = verdictOf(told, id, configuration().voters, links.connected());
     if (verdict === 'differs') return differs();
-    // Where somebody has yet to tell, it stays as it was.
+    // Keep the previous verdict while reports are outstanding.
     if (verdict === 'open' || this.#split === (verdict === 'split')) return;
     this.#split = verdict === 'split';
     changed();

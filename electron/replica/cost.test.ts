@@ -6,7 +6,7 @@ import { addPrinter } from './testing/workplace.ts';
 
 type Cost = { writes: number; messages: number };
 
-/** What it takes a shop of three to make so many changes at once, asked of who leads; what goes on anyway is left out. */
+/** Measures `changes` concurrent commands on the leader of three nodes, excluding background traffic. */
 async function costOf(changes: number): Promise<Cost> {
   const ids = ['a', 'b', 'c'];
   const shop = await openShop({ status: 3_600_000, heartbeat: 400, learnerHeartbeat: 400 }, ids);
@@ -40,28 +40,28 @@ function countWrites(shop: Shop, id: string, cost: Cost): void {
   };
 }
 
-describe('one change among three', () => {
-  it('is one write on each disk, and takes three messages with each follower', async () => {
+describe("one command on three nodes", () => {
+  it("costs one write per disk and three messages per follower", async () => {
     const cost = await costOf(1);
     expect(cost.writes).toBe(3);
-    // What is added, that it is there, and that it counts, which nobody answers.
+    // The append, its reply, and a commit notice that needs no reply.
     expect(cost.messages).toBe(2 * 3);
   });
 });
 
-describe('two hundred changes at once among three', () => {
-  it('cost as few writes and messages as one does', async () => {
+describe("200 concurrent commands on three nodes", () => {
+  it("cost about as many writes and messages as one", async () => {
     const [one, many] = [await costOf(1), await costOf(200)];
     expect(many.writes).toBeLessThanOrEqual(one.writes + 3);
     expect(many.messages).toBeLessThanOrEqual(one.messages + 6);
   });
 });
 
-describe('three that have nothing to do', () => {
-  it('say no more than that they are there', async () => {
+describe("three idle nodes", () => {
+  it("exchange only heartbeats and status messages", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
-    // What the start brought with it has been said.
+    // Let startup traffic finish.
     await shop.run(1_000);
     const said = new Map<string, number>();
     shop.meddle((from, _to, message) => {
@@ -75,14 +75,14 @@ describe('three that have nothing to do', () => {
     expect(others).toEqual({
       ...{ 'follower: heartbeatReply': heartbeats, 'leader: status': 2, 'follower: status': 4 },
     });
-    // Five a second to each, and ten in the first moments.
+    // Five per second per follower, and briefly ten at the start.
     expect(heartbeats / 2).toBeGreaterThanOrEqual(300);
     expect(heartbeats / 2).toBeLessThan(310);
   });
 });
 
-describe('twenty changes, one behind the other within a tick', () => {
-  /** No time passes meanwhile: what waited for a tick would never be answered. */
+describe("20 sequential commands within one tick", () => {
+  /** The clock is frozen, so a command that waited for a tick would hang. */
   async function inARow(at: 'leader' | 'follower') {
     const shop = await openShop();
     const leader = await shop.ready();
@@ -99,7 +99,7 @@ describe('twenty changes, one behind the other within a tick', () => {
   }
 
   it.each(['leader', 'follower'] as const)(
-    'are answered at once by the %s, with few commit notices to the other follower',
+    "complete immediately on the %s, with few commit notices to the other follower",
     async (at) => {
       const { shop, notices, bystander } = await inARow(at);
       expect(notices).toBeLessThanOrEqual(3);
@@ -108,7 +108,7 @@ describe('twenty changes, one behind the other within a tick', () => {
     },
   );
 
-  it('are there at once for who reads', async () => {
+  it("are immediately visible to a linearizable read", async () => {
     const { bystander } = await inARow('leader');
     await bystander.barrier();
     expect(bystander.shop.printers.size).toBe(20);

@@ -6,21 +6,21 @@ import { Digest, type Item, itemOf } from './digest.ts';
 const sha256 = (item: string) => BigInt(`0x${createHash('sha256').update(item).digest('hex')}`);
 const MODULUS = 2n ** 256n;
 const text = fc.oneof(fc.constantFrom('a', 'b', 'c'), fc.string({ unit: 'binary', maxLength: 8 }));
-/** Something comes, or one of those that are there goes. */
+/** Adds an item, removes one, reads the digest or flushes it. */
 const step = fc.oneof(
   fc.record({ add: text }),
   fc.record({ remove: fc.nat() }),
   fc.constantFrom('look' as const, 'make room' as const),
 );
 
-describe('the digest', () => {
+describe("Digest", () => {
   it('is the sum modulo 2^256 of the SHA-256 of its items', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.nat(9), (steps, waiting) => {
         const digest = new Digest(waiting);
         const there: { text: string; item: Item }[] = [];
         for (const one of steps) {
-          // Whoever looks changes nothing.
+          // Reading the digest must not change it.
           if (one === 'look') digest.toString();
           else if (one === 'make room') digest.makeRoom(2).next();
           else if ('add' in one) {
@@ -35,11 +35,11 @@ describe('the digest', () => {
     );
   });
 
-  it('of an empty state is zero', () => {
+  it("is zero for an empty state", () => {
     expect(new Digest().toString()).toBe('0'.repeat(64));
   });
 
-  it('asks for the text of what stays once, and for that of what goes again soon never', () => {
+  it("serialises a long-lived item once and a short-lived item never", () => {
     const digest = new Digest();
     const asked: string[] = [];
     const add = (text: string) => {

@@ -1,14 +1,14 @@
 /**
- * The digest of a replica's state: the sum modulo 2^256 of the SHA-256 of each of its items. A sum
- * does not depend on order and is kept up by adding and subtracting single items.
+ * The state digest: the sum modulo 2^256 of the SHA-256 of every state item. A sum is order-independent and
+ * can be updated incrementally.
  */
 import { hash } from 'node:crypto';
 
-/** The sum is kept in limbs of 32 bits, the most significant first: big integers cost five times as much. */
+/** The sum is stored in 32-bit limbs, most significant first. BigInt is five times slower. */
 const LIMBS = 8;
 const LIMB = 2 ** 32;
 
-/** Items that wait to be hashed at most: what the sum costs whoever asks for it, some 4 ms. */
+/** Maximum number of unhashed items. Bounds the cost of reading the digest to about 4 ms. */
 export const WAITING = 2_048;
 
 export class HashSum {
@@ -37,38 +37,38 @@ export class HashSum {
   }
 }
 
-/** The SHA-256 of a text as 32 characters below 256: the cheapest form in which Node hands out a hash. */
+/** SHA-256 as a 32-character binary string, Node's cheapest hash encoding. */
 export const hashOf = (text: string): string => hash('sha256', text, 'binary');
 
-/** A part of the state while the digest counts it. Whoever keeps the part is the item: every change makes several. */
+/** A piece of state covered by the digest. State holders implement this directly to save allocations. */
 export type Item = {
-  /** `hashOf` its text, once that was counted; null at first. */
+  /** `hashOf(text())`, or null until the item is hashed. */
   hash: string | null;
-  /** Where it waits to be hashed: the digest's to say. */
+  /** Position in the pending ring buffer. Set by the digest. */
   place: number;
-  /** Asked for once, or never where the item goes again soon. */
+  /** Called at most once, and never for a short-lived item. */
   readonly text: () => string;
 };
 
 export const itemOf = (text: () => string): Item => ({ hash: null, place: 0, text });
 
-/** Told of every item of state that comes and goes, once of each. */
+/** Notified exactly once when a state item is added and once when it is removed. */
 export type Items = Readonly<{
   add: (item: Item) => void;
   remove: (item: Item) => void;
 }>;
 
 export class Digest implements Items {
-  /** For what is hashed as it comes, and keeps no item. */
+  /** Exposed for state that is hashed eagerly and has no item. */
   readonly sum = new HashSum();
   readonly #mostWaiting: number;
   /**
-   * A ring of what came since it was last hashed; null where that went again. Most of what a change adds does so soon (an
-   * answer once it was seen, an activity once its segment is full): it is never hashed, nor even put into words.
+   * Ring buffer of unhashed items; null for those already removed. Most items are short-lived (a result until
+   * it is acknowledged, an activity until its segment is sealed) and so are never serialised or hashed.
    */
   readonly #waiting: (Item | null)[];
   #oldest = 0;
-  /** From the oldest to the newest. */
+  /** Number of slots from the oldest item to the newest. */
   #taken = 0;
 
   constructor(mostWaiting = WAITING) {
@@ -87,7 +87,10 @@ export class Digest implements Items {
     else this.#waiting[item.place] = null;
   }
 
-  /** Hashes what waits, one by one, until so many more fit: then nothing is left to do when they come, or the sum is asked for. */
+  /**
+   * Hashes pending items one per step until `items` more fit, so that adding them or reading the digest is
+   * cheap.
+   */
   *makeRoom(items = this.#mostWaiting): Generator<undefined, void> {
     const enough = Math.max(0, this.#mostWaiting - items);
     while (this.#taken > enough) if (this.#countOldest()) yield;
@@ -99,7 +102,7 @@ export class Digest implements Items {
     return this.sum.toString();
   }
 
-  /** Whether it was still there. */
+  /** Returns false if the item had already been removed. */
   #countOldest(): boolean {
     const item = this.#waiting[this.#oldest] ?? null;
     this.#waiting[this.#oldest] = null;

@@ -11,12 +11,12 @@ const append = (firstIndex: number, count: number, term: number): Append => ({
   entries: Array.from({ length: count }, (_, n) => entry(firstIndex + n, term)),
 });
 
-/** What a log holds after an append: a later one overrides everything from its first index on. */
+/** The log after an append, which overwrites everything from its first index on. */
 const after = (log: readonly Entry[], { firstIndex, entries }: Append) =>
   log.filter(({ index }) => index < firstIndex).concat(entries);
 
 describe('merging writes for one fsync', () => {
-  it('leaves the log as the writes one after the other would', () => {
+  it("produces the same log as sequential writes", () => {
     const base = Array.from({ length: 10 }, (_, n) => entry(n + 1, 1));
     const writes = fc.array(fc.record({ at: fc.nat(20), count: fc.nat(4) }), { minLength: 1, maxLength: 12 });
     fc.assert(
@@ -35,8 +35,8 @@ describe('merging writes for one fsync', () => {
   });
 });
 
-describe('the disk queue', () => {
-  it('covers all that gathered during one fsync with the next, and reports in order', async () => {
+describe("DiskQueue", () => {
+  it("batches writes queued during an fsync and reports them in order", async () => {
     const written: number[] = [];
     const durable: number[] = [];
     let release: () => void = () => undefined;
@@ -64,7 +64,7 @@ describe('the disk queue', () => {
     expect(queue.isBusy).toBe(false);
   });
 
-  it('never mixes what waits with what follows a snapshot that took its place', async () => {
+  it("does not merge writes from before a snapshot install with later ones", async () => {
     const written: Append[] = [];
     const durable: number[] = [];
     let release: () => void = () => undefined;
@@ -82,7 +82,7 @@ describe('the disk queue', () => {
     queue.push({ ...append(1, 1, 1), write: 1 });
     await Promise.resolve();
     await Promise.resolve();
-    // Entries of another history, some of them below the end of the snapshot at 100 and some behind it.
+    // Conflicting entries on both sides of the snapshot index, 100.
     queue.push({ ...append(90, 20, 2), write: 2 });
     queue.replaced();
     queue.push({ ...append(101, 0, 3), write: 3 });
@@ -93,7 +93,7 @@ describe('the disk queue', () => {
     expect(durable).toEqual([1, 4]);
   });
 
-  it('writes nothing more after a failure and reports nothing durable (edge case 33)', async () => {
+  it("stops writing and reports nothing as durable after a failure", async () => {
     let calls = 0;
     const durable: number[] = [];
     const failures: unknown[] = [];

@@ -1,12 +1,12 @@
 /**
- * Group commit: while one fsync is under way further writes gather, and the next one covers them
- * all. Order is kept, and nothing is reported durable before its fsync returned.
+ * Group commit: writes queued during one fsync are all covered by the next. Order is preserved, and no write
+ * is reported durable before its fsync returns.
  */
 import type { Append, Storage } from '../storage/types.ts';
 
 type Write = Append & Readonly<{ write: number }>;
 
-/** What one append must hold so that it has the effect of `earlier` followed by `later`. */
+/** Returns one append equivalent to `earlier` followed by `later`. */
 export function merge(earlier: Append, later: Append): Append {
   if (later.firstIndex <= earlier.firstIndex) return later;
   const kept = earlier.entries.filter((entry) => entry.index < later.firstIndex);
@@ -14,11 +14,11 @@ export function merge(earlier: Append, later: Append): Append {
 }
 
 export type DiskEvents = Readonly<{
-  /** Called with the newest write number that is on disk, with all before it. */
+  /** Called when all writes up to this number are on disk. */
   durable: (write: number) => void;
-  /** How long one write took by the clock, and as told by `pass`. */
+  /** Duration of one write, by the clock and as accumulated through `advance`. */
   written: (ms: number, waitedMs: number) => void;
-  /** Called once; after it nothing is written any more. */
+  /** Called once. No further writes follow. */
   failed: (cause: unknown) => void;
 }>;
 
@@ -28,7 +28,7 @@ export class DiskQueue {
   readonly #on: DiskEvents;
   #waiting: Write | null = null;
   #busy: Promise<void> | null = null;
-  /** Ms for which the write under way was waited for, and the one right before it. */
+  /** Time in ms spent waiting for the current write and for the previous one. */
   #waited = { now: 0, before: 0 };
 
   /** @param now monotonic ms */
@@ -44,45 +44,47 @@ export class DiskQueue {
   }
 
   /**
-   * The log became a snapshot. What waits belongs to the log before it, and merged with what follows the
-   * snapshot it would leave a gap, or entries of two histories, in one document. The step that replaces the
-   * log pushes a write of its own, which covers the one dropped here.
+   * Drops the queued write after a snapshot has replaced the log. Merging it with later writes would leave a
+   * gap or mix entries of two histories. The step that replaces the log pushes its own write, which
+   * supersedes the dropped one.
    */
   replaced(): void {
     this.#waiting = null;
   }
 
-  /** Whether something is under way or waits. */
+  /** Whether a write is queued or in flight. */
   get isBusy(): boolean {
     return this.#busy !== null;
   }
 
   /**
-   * For how long the write under way has been waited for, as told by `pass`, or the one that it followed without a pause: a disk
-   * that takes too long for each is not well for a moment in between. 0 where none is under way.
+   * The longer wait of the current write and the one directly before it, so that a consistently slow disk
+   * does not look healthy between writes. 0 if idle.
    */
   get stalledMs(): number {
     return Math.max(this.#waited.now, this.#waited.before);
   }
 
-  /** So much time has passed in which this process ran: a clock would blame the disk for a computer that slept. */
+  /**
+   * Adds time during which the process was running. Reading a clock would count system sleep as a disk stall.
+   */
   pass(ms: number): void {
     if (this.isBusy) this.#waited.now += ms;
   }
 
-  /** Entries that wait for the write under way. */
+  /** Number of entries queued behind the write in flight. */
   get waiting(): number {
     return this.#waiting?.entries.length ?? 0;
   }
 
-  /** Resolves when nothing is under way. */
+  /** Resolves when no write is in flight. */
   async idle(): Promise<void> {
     await this.#busy;
   }
 
   async #drain(): Promise<void> {
     try {
-      // Writes pushed in the same turn belong to the same fsync.
+      // Let writes pushed in the same event loop turn share an fsync.
       await Promise.resolve();
       while (this.#waiting !== null) {
         const { write, ...append } = this.#waiting;
@@ -96,7 +98,7 @@ export class DiskQueue {
       this.#busy = null;
       this.#waited.before = 0;
     } catch (cause) {
-      // #busy stays set: a store whose write failed takes no more (an fsync is never tried again).
+      // #busy stays set to block further writes: a failed fsync must never be retried.
       this.#on.failed(cause);
     }
   }

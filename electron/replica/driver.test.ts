@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Core, Input } from '../raft/types.ts';
 import { Driver } from './driver.ts';
 
-/** A core that notes what it is given, and fails at a tick if it is to. */
+/** A fake core that records its inputs and optionally throws on a tick. */
 function noting(failing = false) {
   const inputs: string[] = [];
   const core = {
@@ -16,7 +16,7 @@ function noting(failing = false) {
 }
 const nothing = () => undefined;
 
-it('what is put in before an input comes before it', () => {
+it("steps inputs added by the before hook first", () => {
   const { core, inputs } = noting();
   const driver: Driver = new Driver(core, nothing, nothing, ({ type }) => {
     if (type === 'listen') driver.input({ type: 'tick' });
@@ -25,7 +25,7 @@ it('what is put in before an input comes before it', () => {
   expect(inputs).toEqual(['tick', 'listen']);
 });
 
-it('nothing goes in after a failure, not even what brought it about', () => {
+it("accepts no input after a failure, including the one that triggered it", () => {
   const { core, inputs } = noting(true);
   const failed = () => driver.halt();
   const driver: Driver = new Driver(core, nothing, failed, ({ type }) => {

@@ -1,6 +1,6 @@
 /**
- * Steps the core: one input at a time, whatever its effects bring about meanwhile, and every effect in
- * its order. After a failure, or once halted, nothing goes in any more.
+ * Steps the Raft core one input at a time and handles its effects in order. Inputs produced by effects are
+ * queued. Accepts no input after a failure or `halt`.
  */
 import type { Core, CoreView, Effect, Input } from '../raft/types.ts';
 
@@ -11,11 +11,11 @@ export class Driver {
   readonly #before: (input: Input) => void;
   #inputs: Input[] = [];
   #stepping = false;
-  /** As of the last step: many look between two, one for each change that is answered. */
+  /** Cached until the next step, because it is read once per completed command. */
   #view: CoreView | null = null;
   #halted = false;
 
-  /** @param before told of each input first; what it puts in itself comes before it */
+  /** @param before called ahead of each input; any inputs it adds are stepped first */
   constructor(
     core: Core,
     carryOut: (effect: Effect) => void,
@@ -30,7 +30,7 @@ export class Driver {
 
   input(input: Input): void {
     this.#before(input);
-    // Also where what came before has only now failed.
+    // Checked after the hook, which may itself have caused a failure.
     if (this.#halted) return;
     this.#inputs.push(input);
     if (this.#stepping) return;
@@ -53,7 +53,7 @@ export class Driver {
     return this.#view;
   }
 
-  /** Takes no input from now on; the effects of a step under way are still carried out. */
+  /** Ignores all further input. The effects of the current step still run. */
   halt(): void {
     this.#halted = true;
     this.#inputs = [];

@@ -1,4 +1,4 @@
-/** Workstations that read an entry otherwise than others would come to other records. */
+/** Both decoders must agree, or replicas would diverge. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
@@ -11,25 +11,25 @@ import { NewerEntryError } from './errors.ts';
 
 const weigh = { type: 'spool.weigh', id: 'S-1', remainingMg: 1_000 };
 
-/** The text of an entry with a batch; the others are put over its envelope and its body. */
+/** Encodes a batch entry, with field overrides for the envelope and the body. */
 function batch(commands: unknown, envelope: object = {}, body: object = {}): string {
   const run = { type: 'run', session: 'a:1', seq: 1, low: 1, command: { type: 'batch', commands }, ...body };
   return JSON.stringify({ v: RULES_VERSION, at: 1, age: 2, body: run, ...envelope });
 }
 
-/** @returns whether it could be read */
+/** @returns whether the entry could be decoded */
 function expectTheSame(data: string): boolean {
   const atOnce = decodeEnvelope(data);
   expect(drain(decodeEnvelopeInSteps(data))).toStrictEqual(atOnce);
   return atOnce !== null;
 }
 
-describe('an entry that is read in steps', () => {
-  it('takes one for each command of a batch', () => {
+describe("decodeEnvelopeInSteps", () => {
+  it("takes one step per command of a batch", () => {
     expect([...decodeEnvelopeInSteps(batch([weigh, weigh, weigh]))]).toHaveLength(3);
   });
 
-  it('is what it is when it is read at once', () => {
+  it("matches decodeEnvelope", () => {
     const read = new Set<boolean>();
     fc.assert(
       fc.property(commandLogs, (log) => {
@@ -40,7 +40,7 @@ describe('an entry that is read in steps', () => {
     expect(read.size).toBe(2);
   });
 
-  it('is so whatever stands in a field', () => {
+  it("matches decodeEnvelope for arbitrary field values", () => {
     const name = fc.constantFrom(
       'at',
       'age',
@@ -65,7 +65,7 @@ describe('an entry that is read in steps', () => {
     );
   });
 
-  it('is passed over where a batch is empty, too long, within another, or holds what has to come alone', () => {
+  it("rejects a batch that is empty, too long, nested or contains a standalone command", () => {
     const many = (length: number) => Array.from({ length }, () => weigh);
     expect(expectTheSame(batch(many(MAX_BATCH)))).toBe(true);
     const inner = { type: 'batch', commands: [weigh] };
@@ -73,7 +73,7 @@ describe('an entry that is read in steps', () => {
       expect(expectTheSame(batch(commands))).toBe(false);
   });
 
-  it('stops who does not know its rules', () => {
+  it("throws on a newer rules version", () => {
     const newer = batch([weigh], { v: RULES_VERSION + 1 });
     expect(() => drain(decodeEnvelopeInSteps(newer))).toThrow(NewerEntryError);
   });

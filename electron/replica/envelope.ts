@@ -1,6 +1,6 @@
 /**
- * What a log entry carries for the state machine: a command or the opening of a session, stamped by
- * the leader that appended it. Encoded once by the leader, decoded by every node that applies it.
+ * The payload of a log entry: a command or a session opening, timestamped by the leader. Encoded once by the
+ * leader and decoded by every node that applies it.
  */
 import { z } from 'zod';
 import type { Answer } from '../../shared/domain/answers.ts';
@@ -18,7 +18,7 @@ import { NewerEntryError, StateError } from './errors.ts';
 
 export const SessionId = z.string().min(1).max(160);
 export const Key = z.string().min(1).max(64);
-/** Who works at a workstation, as picked there; checked at the door. */
+/** The operator name selected at a workstation. Validated at the API boundary. */
 export const Operator = z.string().max(80);
 
 /** Opens a session for one boot of one node and ends that node's earlier ones. */
@@ -27,33 +27,33 @@ const Open = z.object({ type: z.literal('open'), node: z.string().min(1).max(64)
 /** A change to the shop's records or to its membership. */
 export const LogCommand = z.union([CommandSchema, RosterCommand]);
 export type LogCommand = z.output<typeof LogCommand>;
-/** The same as it may be asked for, before defaults. */
+/** A command as submitted, before defaults are applied. */
 export type LogInput = CommandInput | RosterCommand;
 export type LogAnswer = Answer | RosterAnswer;
-/** What such a command is answered with. */
+/** The result type for command `C`. */
 export type AnswerTo<C extends LogInput> = C extends RosterCommand ? RosterAnswer : Answer;
 
 export function isRosterCommand(command: Readonly<{ type: string }>): command is RosterCommand {
   return command.type.startsWith('roster.');
 }
 
-/** As it travels and is kept. */
+/** Omits default values for transmission and storage. */
 export const short = (command: LogInput): LogInput => (isRosterCommand(command) ? command : lean(command));
 
-/** A command under its session and sequence number; `low` is the lowest number still unanswered. */
+/** A command with its session and sequence number. `low` is the lowest number still awaiting a result. */
 const run = {
   type: z.literal('run'),
   session: SessionId,
   seq: z.int().positive(),
   low: z.int().positive(),
   key: Key.optional(),
-  /** The name that somebody picked, for people. */
+  /** For display only. */
   operator: Operator.optional(),
 };
 const Run = z.object({ ...run, command: LogCommand });
 export type Run = z.output<typeof Run>;
 
-/** From here on the shop goes by newer rules: all its workstations know them. */
+/** Upgrades the shop's rules version, once all workstations support it. */
 const Raise = z.object({ type: z.literal('raise'), to: z.int().positive() });
 
 const Body = z.discriminatedUnion('type', [Open, Run, Raise]);
@@ -61,7 +61,7 @@ export type Body = z.output<typeof Body>;
 
 const stamps = {
   v: z.int().positive(),
-  /** The leader's wall clock, epoch ms, for people. */
+  /** The leader's wall clock in epoch ms, for display. */
   at: z.number(),
   /** Accumulated leader-monotonic ms, for expiry. */
   age: z.number().nonnegative(),
@@ -69,17 +69,20 @@ const stamps = {
 const Envelope = z.object({ ...stamps, body: Body });
 export type Envelope = z.output<typeof Envelope>;
 
-/** The envelope of a batch before its commands are read, and the batch afterwards. */
+/** A batch envelope before its commands are parsed, and the batch afterwards. */
 const UnreadBatch = z.object({
   ...stamps,
   body: z.object({ ...run, command: z.object({ type: z.literal('batch'), commands: z.array(z.unknown()) }) }),
 });
 const ReadBatch = batchOf(z.custom<SingleCommand>());
 
-/** What a leader is to append. */
+/** An entry body for the leader to append. */
 export type Proposal = Exclude<Body, Run> | (Omit<Run, 'command'> & Readonly<{ command: LogInput }>);
 
-/** The text of a log entry's payload. @param version of the rules that the shop goes by */
+/**
+ * Serialises a log entry's payload.
+ * @param version the shop's active rules version
+ */
 export function encodeEnvelope(
   { at, age, body }: Readonly<{ at: number; age: number; body: Proposal }>,
   version: number,
@@ -90,16 +93,15 @@ export function encodeEnvelope(
 }
 
 /**
- * The envelope in a log entry; null if it says that it is of this version, or of none, and is not: then it
- * is passed over, the same on every node.
- *
- * @throws NewerEntryError where going on would mean to apply something else than newer nodes do
+ * Parses a log entry's payload. Returns null if it is malformed and not from a newer version; every node then
+ * skips it.
+ * @throws NewerEntryError if it is from a newer version, since skipping it would diverge from newer nodes
  */
 export function decodeEnvelope(data: string): Envelope | null {
   return envelopeOf(decodeJson(data));
 }
 
-/** `decodeEnvelope` in steps: a batch may have a thousand commands, and each is a step. */
+/** Like `decodeEnvelope`, but yields for each command of a batch, which may have a thousand. */
 export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope | null> {
   const value = decodeJson(data);
   refuseNewer(value);
@@ -123,7 +125,7 @@ function envelopeOf(value: unknown): Envelope | null {
 }
 
 /**
- * What a configuration entry says of the shop.
+ * Parses the bootstrap record of a configuration entry.
  * @throws NewerEntryError, StateError
  */
 export function decodeFounding(data: string): Founding {
@@ -151,7 +153,7 @@ function versionOf(value: unknown): number {
   return has && typeof value.v === 'number' ? value.v : 0;
 }
 
-/** A member as the log's configuration entries know it. */
+/** A member as stored in configuration entries. */
 export const MemberRecord = z.object({
   id: z.string().min(1).max(64),
   name: z.string().min(1).max(80),
@@ -162,15 +164,15 @@ export const MemberRecord = z.object({
 });
 export type MemberRecord = z.output<typeof MemberRecord>;
 
-/** What the log's first entry says of the shop. */
+/** The shop's description in the first log entry. */
 export const Founding = z.object({
-  /** The rules that it begins with. A workstation that does not know them stops here. */
+  /** The initial rules version. A workstation that does not support it stops here. */
   v: z.int().positive().max(RULES_VERSION),
   clusterId: z.string().min(8).max(64),
   epoch: z.int().nonnegative(),
   shop: z.string().min(1).max(80),
   members: z.array(MemberRecord).min(1).max(100),
-  /** The certificate of the shop's first authority: DER, base64. */
+  /** The shop's first CA certificate: DER, base64. */
   authority: z.string().min(1).max(4_096).optional(),
 });
 export type Founding = z.output<typeof Founding>;

@@ -1,12 +1,12 @@
-/** Why a write or read got no answer from the state machine, and why a node cannot go on. */
+/** Errors for failed reads and writes, and fatal replica errors. */
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
 
-/** Certainly not applied. */
+/** The request was definitely not applied. */
 export class NotApplied extends Error {
   override readonly name = 'NotApplied';
 }
 
-/** May or may not be applied, now or later. */
+/** The write may have been applied, or may still be. */
 export class OutcomeUnknown extends Error {
   override readonly name = 'OutcomeUnknown';
 }
@@ -16,7 +16,7 @@ export class KeyUsedOtherwise extends Error {
   override readonly name = 'KeyUsedOtherwise';
 }
 
-/** The log goes on with an entry of a newer version: applied otherwise than meant, replicas would differ. */
+/** The next log entry is from a newer version. Applying it under older rules would make replicas diverge. */
 export class NewerEntryError extends Troubled {
   override readonly name = 'NewerEntryError';
   constructor() {
@@ -24,7 +24,7 @@ export class NewerEntryError extends Troubled {
   }
 }
 
-/** The same of a snapshot's records. */
+/** The snapshot is from a newer version. */
 export class NewerSnapshotError extends Troubled {
   override readonly name = 'NewerSnapshotError';
   constructor() {
@@ -32,7 +32,7 @@ export class NewerSnapshotError extends Troubled {
   }
 }
 
-/** Most of the others hold another state at the same index: what is here is wrong, and has to be got anew. */
+/** A majority has a different state at the same index, so this replica must resync. */
 export class DivergedError extends Troubled {
   override readonly name = 'DivergedError';
   constructor() {
@@ -40,7 +40,7 @@ export class DivergedError extends Troubled {
   }
 }
 
-/** A snapshot's records do not make up a state, or entries do not follow it. */
+/** A snapshot is invalid, or log entries do not follow on from it. */
 export class StateError extends Error {
   override readonly name = 'StateError';
 }

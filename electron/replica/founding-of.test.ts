@@ -18,7 +18,7 @@ const first = {
   payload: { kind: 'configuration', configuration, data: JSON.stringify(founding) },
 } as const;
 
-/** What a store would say that holds these. */
+/** A fake storage with the given entries and snapshot records. */
 function holding(entries: readonly (typeof first)[], snapshot: readonly string[] | null) {
   return {
     opened: {
@@ -34,21 +34,21 @@ function holding(entries: readonly (typeof first)[], snapshot: readonly string[]
   };
 }
 
-it('says the log’s first entry', async () => {
+it("reads the record from the first log entry", async () => {
   expect(await foundingOf(holding([first], null))).toEqual(founding);
 });
 
-it('says the snapshot that covers that entry', async () => {
+it("reads the record from a snapshot", async () => {
   const machine = new Machine();
   machine.apply(first);
   expect(await foundingOf(holding([], [...machine.freeze().records]))).toEqual(founding);
 });
 
-it('is not known without records', async () => {
+it("returns null for empty storage", async () => {
   expect(await foundingOf(holding([], null))).toBeNull();
   expect(await foundingOf(holding([], []))).toBeNull();
 });
 
-it('is not guessed from records that cannot be read', async () => {
+it("rejects an invalid snapshot header", async () => {
   await expect(foundingOf(holding([], ['["state",{"v":1}]']))).rejects.toBeInstanceOf(StateError);
 });

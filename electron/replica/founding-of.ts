@@ -1,11 +1,11 @@
-/** Whose records these are: what the log's first entry, or the snapshot that covers it, says of the shop. */
+/** Identifies the shop that stored data belongs to, from the first log entry or the snapshot. */
 import type { Storage } from '../storage/types.ts';
 import { decodeFounding, type Founding } from './envelope.ts';
 import { parseRecord } from './records.ts';
 
 /**
- * Null: there are no records yet, or the part that would say it is damaged.
- * Rejects with NewerEntryError, NewerSnapshotError or StateError.
+ * Returns null if storage is empty or the relevant part is damaged. Rejects with NewerEntryError,
+ * NewerSnapshotError or StateError.
  */
 export async function foundingOf(
   storage: Pick<Storage, 'opened' | 'readSnapshot'>,

@@ -1,4 +1,4 @@
-/** The roster that a shop begins with. */
+/** Builds a shop's initial roster from its bootstrap record. */
 import { EMPTY_ROSTER, type MemberRow, type Roster } from '../membership/roster/types.ts';
 import type { Founding, MemberRecord } from './envelope.ts';
 

@@ -6,7 +6,7 @@ import { EXPIRY_AGE } from './sessions.ts';
 
 const answer = (id: string) => ({ ok: true, id }) as const;
 
-it('keys are kept for a day, and the newest of very many', () => {
+it("expires keys after a day and evicts the oldest at capacity", () => {
   const keys = new Keys(new HashSum());
   const use = (key: string, age: number) => keys.once(key, 'command', age, () => answer(key));
   for (let n = 0; n < MAX_KEYS + 5; n++) use(`key ${n}`, n);
@@ -19,7 +19,7 @@ it('keys are kept for a day, and the newest of very many', () => {
   ]);
 });
 
-it('the digest holds exactly the keys that are there, also once all have gone', () => {
+it("keeps the digest in step with the stored keys", () => {
   const use = fc.record({ key: fc.constantFrom('a', 'b', 'c', 'd'), after: fc.nat(EXPIRY_AGE + 9) });
   fc.assert(
     fc.property(fc.array(use, { maxLength: 30 }), (uses) => {
@@ -38,14 +38,14 @@ it('the digest holds exactly the keys that are there, also once all have gone', 
   );
 });
 
-it('a key is known for as long as it is kept, however many came before it, and no longer', () => {
+it("recognises a key until it is evicted", () => {
   const keys = new Keys(new HashSum());
   const use = (n: number, says: string) => keys.once(`key ${n}`, 'command', 0, () => answer(says));
   const answered = (says: string) => ({ kind: 'answered', answer: answer(says) });
   for (let n = 0; n < 3.5 * MAX_KEYS; n++) {
     use(n, `first ${n}`);
     if (n % 97 !== 0) continue;
-    // The one before it makes room as soon as anybody asks.
+    // At capacity, every lookup first evicts the oldest key.
     const oldest = Math.max(0, n - MAX_KEYS + 2);
     for (const known of [n, oldest]) expect(use(known, 'again')).toEqual(answered(`first ${known}`));
   }
@@ -53,7 +53,7 @@ it('a key is known for as long as it is kept, however many came before it, and n
   expect(use(2.5 * MAX_KEYS, 'once more')).toEqual(answered('again'));
 });
 
-it('keys and answers of any text come back as they were', () => {
+it("round-trips keys and results with arbitrary text", () => {
   const text = fc.string({ unit: fc.constantFrom('a', '"', '\\', 'ü', '😀', '\n', '\ud800'), maxLength: 4 });
   fc.assert(
     fc.property(fc.uniqueArray(text), fc.constantFrom('', 'a', '"', 'ü\\', '😀'), (all, prefix) => {

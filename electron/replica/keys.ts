@@ -1,18 +1,18 @@
 /**
- * Idempotency keys inside the state machine: a request that a client repeats, on whichever
- * workstation and after whatever restart, is applied once and gets the first answer.
+ * Replicated idempotency keys. A retried request is applied once and gets the original result, on any
+ * workstation and across restarts.
  */
 import { hashOf, type HashSum } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';
 
-/** Keys kept at most; the oldest goes first. */
+/** Maximum number of keys. The oldest is evicted first. */
 export const MAX_KEYS = 10_000;
 
 /** `command`: SHA-256 of the canonical command that first came with the key. */
 export type KeyRecord = Readonly<{ key: string; command: string; age: number; answer: LogAnswer }>;
 
-/** A key as the digest counts it. */
+/** Digest text of a key. */
 export const keyItem = ({ key, command, age, answer }: KeyRecord): string =>
   JSON.stringify(['key', key, command, age, answer]);
 
@@ -21,12 +21,12 @@ export class Keys {
   readonly #records = new Map<string, KeyRecord>();
   readonly #sum: HashSum;
 
-  /** @param sum of the state's digest */
+  /** @param sum the state digest's running sum */
   constructor(sum: HashSum) {
     this.#sum = sum;
   }
 
-  /** Runs `apply` unless the key was used before; the same key for another command is refused. */
+  /** Runs `apply` unless the key has been used. Reusing a key for a different command returns `keyReused`. */
   once(key: string, command: string, age: number, apply: () => LogAnswer): Outcome {
     this.#expire(age);
     const first = this.#records.get(key);
@@ -38,7 +38,7 @@ export class Keys {
     return { kind: 'answered', answer };
   }
 
-  /** What was answered to those that begin so, by the rest of the key. */
+  /** Results for keys that start with `prefix`, indexed by the rest of the key. */
   answers(prefix: string): ReadonlyMap<string, LogAnswer> {
     const found = new Map<string, LogAnswer>();
     for (const { key, answer } of this.#records.values())

@@ -1,4 +1,4 @@
-/** Who is switched on first in the morning has no leader to tell it what counts. */
+/** The first workstation to start has no leader to learn the commit index from. */
 import { expect, it } from 'vitest';
 import { openShop, type Shop } from './testing/shop.ts';
 import { addPrinter } from './testing/workplace.ts';
@@ -13,7 +13,7 @@ async function withOneChange(): Promise<Shop> {
   return shop;
 }
 
-it('a workstation that was quit shows the last change when it is started alone', async () => {
+it("shows the last change when restarted without peers", async () => {
   const shop = await withOneChange();
   await Promise.all(IDS.map((id) => shop.stop(id)));
   for (const id of IDS) {
@@ -24,7 +24,7 @@ it('a workstation that was quit shows the last change when it is started alone',
   }
 });
 
-it('that the last change counts is on every disk soon after it, by one write', async () => {
+it("persists the commit index soon after the last change, with one write per node", async () => {
   const shop = await withOneChange();
   let writes = 0;
   for (const { storage } of IDS.map((id) => shop.node(id))) {

@@ -1,6 +1,6 @@
 /**
- * Has the commit index written once changes pause. It goes to disk with the next entry, so that of the last one would never get
- * there: a workstation that is started while the others are off would show the shop without its last change.
+ * Persists the commit index when writes pause. It normally reaches disk with the next entry, so without this
+ * a workstation restarted alone would not show the last change.
  */
 import type { Index } from '../raft/types.ts';
 
@@ -8,29 +8,33 @@ export class KnownCommit {
   readonly #commit: () => Index;
   readonly #write: () => void;
   #written: Index;
-  /** As it was at the last beat. */
+  /** Commit index at the previous `flushIfIdle` call. */
   #before: Index = 0;
 
-  /** @param written as the disk has it @param commit as it is now @param write has that written */
+  /**
+   * @param written the commit index on disk
+   * @param commit returns the current commit index
+   * @param write requests that it be persisted
+   */
   constructor(written: Index, commit: () => Index, write: () => void) {
     this.#written = written;
     this.#commit = commit;
     this.#write = write;
   }
 
-  /** It is on its way to the disk. */
+  /** Records a commit index that has been queued for writing. */
   written(commit: Index): void {
     this.#written = commit;
   }
 
-  /** Every `timing.status`: while one change follows the other it costs no write. */
+  /** Called every `timing.status` ms. Writes nothing while the commit index keeps advancing. */
   beat(): void {
     const commit = this.#commit();
     if (commit === this.#before) this.flush();
     this.#before = commit;
   }
 
-  /** Now, unless the disk has it. */
+  /** Persists the commit index now if it has advanced. */
   flush(): void {
     if (this.#commit() > this.#written) this.#write();
   }

@@ -1,4 +1,4 @@
-/** Who leads, as far as this node knows, and since when nobody does. */
+/** Tracks the known leader and how long there has been none. */
 import type { NodeId, Term } from '../raft/types.ts';
 
 export class Leadership {
@@ -16,19 +16,19 @@ export class Leadership {
   get leader(): NodeId | null {
     return this.#leader;
   }
-  /** A leader was known at least once. */
+  /** Whether a leader has ever been known. */
   get settled(): boolean {
     return this.#settled;
   }
 
-  /** Which leader of which term was known last; null: none yet. Stays when that one is lost, and found again. */
+  /** Identifies the last known term and leader, or null. Unchanged if contact is lost and regained. */
   get elected(): string | null {
     return this.#elected;
   }
 
   /**
-   * What the core says of it.
-   * @returns whether that is another leader, or the same one elected anew: what it was sent may be lost
+   * Records the leader reported by the core.
+   * @returns whether the leader changed or was re-elected, in which case requests sent to it may be lost
    */
   is(leader: NodeId | null, term: Term, now: number): boolean {
     const another = leader !== this.#leader || (leader !== null && term !== this.#term);

@@ -6,7 +6,7 @@ import { defaultTiming } from './options.ts';
 import { logOf, stateOf } from './testing/logs.ts';
 import { MemoryStorage } from './testing/memory-storage.ts';
 
-it('goes on where two snapshots came in so fast that loading the first gives the second', async () => {
+it("continues when a second snapshot replaces the first before it is loaded", async () => {
   const log = logOf(Array.from({ length: 20 }, (_, n) => ({ type: 'open', node: `${n}`, session: `${n}` })));
   const storage = new MemoryStorage();
   const source = new Machine();

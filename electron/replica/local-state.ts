@@ -1,7 +1,6 @@
 /**
- * The state machine of this node: brought forward by what the core says is committed, replaced by
- * snapshots that come in, written out as a snapshot every so many entries. Whoever watches the records
- * is told here, once a slice.
+ * Runs this node's state machine: applies committed entries, installs received snapshots and takes periodic
+ * ones. Notifies listeners once per time slice.
  */
 import type { Change, Filing } from '../../shared/domain/model.ts';
 import { entryBytes } from '../raft/log.ts';
@@ -18,15 +17,15 @@ import { type PutOff, type SnapshotEvents, Snapshotter } from './snapshotter.ts'
 export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 'roster'> &
   SnapshotEvents &
   Readonly<{
-    /** The command of this session and number was applied, or came too late to be. */
+    /** A command was applied, or skipped as stale. */
     outcome: (session: string, seq: number, outcome: Outcome, index: Index) => void;
-    /** So many entries are applied again: what the state amounts to now. */
+    /** Reports the state digest every `digestEntries` entries. */
     checkpoint: (checkpoint: Checkpoint) => void;
-    /** A slice of entries, or a snapshot, has been taken in. */
+    /** A slice of entries or a snapshot has been applied. */
     applied: (index: Index) => void;
-    /** Whether more is to be applied than this node should hold: told when it changes. */
+    /** The apply backlog has crossed its limit, in either direction. */
     behind: (behind: boolean) => void;
-    /** Asked when a snapshot is due. */
+    /** Called when a snapshot is due, to decide whether to defer it. */
     putOff: PutOff;
   }>;
 
@@ -58,7 +57,7 @@ export class LocalState {
   get machine(): Machine {
     return this.#machine;
   }
-  /** Whether more is to be applied than this node should hold. */
+  /** Whether the apply backlog exceeds its limit. */
   get isBehind(): boolean {
     return this.#toldBehind;
   }
@@ -71,23 +70,23 @@ export class LocalState {
     this.#tellBehind();
   }
 
-  /** Becomes the snapshot, which storage holds. */
+  /** Replaces the state with a snapshot from storage. */
   restore(snapshot: SnapshotMeta): void {
     this.#queue.push({ snapshot });
     this.#tellBehind();
   }
 
-  /** There is nothing else to do: whoever starts this workstation again is to wait for little. */
+  /** Considers a snapshot while idle, to shorten the next startup. */
   rest(): void {
     this.#snapshots.consider(this.#machine, 'at rest');
   }
 
-  /** The file of the newest snapshot has gone bad. */
+  /** Replaces a corrupt snapshot file. */
   renewSnapshot(): void {
     this.#snapshots.renew(this.#machine);
   }
 
-  /** Stops after the slice under way, gives up a snapshot that is being written, and resolves then. */
+  /** Stops after the current slice, aborts any snapshot being written, and then resolves. */
   async stop(): Promise<void> {
     await Promise.all([this.#queue.stop(), this.#snapshots.stop()]);
   }
@@ -109,7 +108,7 @@ export class LocalState {
   }
 
   #apply(entry: Entry): void {
-    // A snapshot was loaded that is newer than the one that this entry followed.
+    // A newer snapshot already covers this entry.
     if (entry.index <= this.#machine.index) return;
     this.#snapshots.applied(entryBytes(entry));
     this.#batch ??= { from: this.#machine.index, changes: [], filings: [] };
@@ -120,7 +119,7 @@ export class LocalState {
     if (this.#isCheckpoint(entry)) this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
   }
 
-  /** Storage gives its newest snapshot: that asked for, or one that came in since. */
+  /** Loads the newest snapshot in storage, which may be newer than the one requested. */
   async #restore({ index }: SnapshotMeta, goOn: () => boolean): Promise<void> {
     if (index <= this.#machine.index) return;
     const machine = await this.#snapshots.load(goOn);

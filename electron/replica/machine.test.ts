@@ -35,7 +35,7 @@ const founding: Founding = {
 };
 const configuration = { voters: ['a'], outgoing: [], learners: [] };
 
-/** A log of these bodies behind the founding entry, an hour apart. */
+/** A log with the bootstrap entry followed by these bodies, an hour apart. */
 function logOf(bodies: readonly Proposal[]): Entry[] {
   return [
     { index: 1, term: 1, payload: { kind: 'configuration', configuration, data: JSON.stringify(founding) } },
@@ -57,7 +57,7 @@ function applyAll(machine: Machine, entries: readonly Entry[]): Applied[] {
   return entries.map((entry) => machine.apply(entry));
 }
 
-/** Through the records of a snapshot, as they lie in its file. */
+/** Copies a state machine through its snapshot records. */
 function throughSnapshot(machine: Machine): Machine {
   const records = [...machine.freeze().records];
   const copy = new Machine();
@@ -69,7 +69,7 @@ function throughSnapshot(machine: Machine): Machine {
 const state = (machine: Machine) =>
   [...machine.freeze().records].map((record) => canonical(JSON.parse(record))).sort();
 
-/** The digest counted anew from the state's own records. */
+/** Recomputes the digest from the state's records. */
 function recount(machine: Machine): string {
   const sum = new HashSum();
   const add = (item: string) => sum.add(hashOf(item));
@@ -193,8 +193,8 @@ const bodies = fc
     ...tail,
   ]);
 
-describe('the state machine', () => {
-  it('after a snapshot plus tail has the state, digest and answers of the whole log, byte for byte (edge case 35)', () => {
+describe("StateMachine", () => {
+  it("produces the same state, digest and results from a snapshot plus tail as from the full log", () => {
     fc.assert(
       fc.property(bodies, fc.nat(), (steps, cut) => {
         const log = logOf(steps);
@@ -215,7 +215,7 @@ describe('the state machine', () => {
     );
   });
 
-  it('comes to the same where a large change was worked out before, which touches nothing', () => {
+  it("prepares a large batch without side effects and reaches the same state", () => {
     const create = CommandSchema.parse({ type: 'printer.create', id: 'p1', maker: 'Prusa', model: 'MK4' });
     const notes = Array.from({ length: 4 }, (_, n) => ({
       ...{ type: 'printer.edit', id: 'p1', note: `${n}`.padEnd(400, '.') },
@@ -242,7 +242,7 @@ describe('the state machine', () => {
     );
   });
 
-  it('keeps a digest that equals one counted anew from its records', () => {
+  it("maintains a digest equal to one recomputed from its records", () => {
     fc.assert(
       fc.property(bodies, (steps) => {
         const machine = new Machine();
@@ -253,7 +253,7 @@ describe('the state machine', () => {
     );
   });
 
-  it('applies a repeated entry once: the second copy changes nothing and answers the same (edge case 35)', () => {
+  it("applies a duplicate entry once and returns the same result", () => {
     const run: Proposal = {
       type: 'run',
       session: 'a:1',
@@ -272,7 +272,7 @@ describe('the state machine', () => {
     expect(machine.shop.printers.size).toBe(1);
   });
 
-  it('gives a key its first answer from whichever session, and refuses it for another command', () => {
+  it("returns the original result for a key in any session and rejects reuse for another command", () => {
     const create = (model: string) => CommandSchema.parse({ type: 'printer.create', maker: 'Prusa', model });
     const run = (id: string, model: string): Proposal => ({
       type: 'run',
@@ -298,19 +298,19 @@ describe('the state machine', () => {
     expect(again).toEqual(first);
     expect(other).toEqual({ kind: 'keyReused' });
     expect(machine.shop.printers.size).toBe(1);
-    // What it was is told to whoever asks by the beginning of the key.
+    // Results can be looked up by key prefix.
     expect([...machine.answers('key-')]).toEqual([['one1', { ok: true, id: 'PR-0001' }]]);
     expect(machine.answers('key-two').size).toBe(0);
   });
 
-  it('passes over what this version cannot read, the same on every node', () => {
+  it("skips a malformed entry", () => {
     const machine = new Machine();
     const entry: Entry = { index: 3, term: 2, payload: { kind: 'command', data: '{"v":1,"at":' } };
     applyAll(machine, logOf([]));
     expect(machine.apply(entry)).toEqual({ index: 3, changes: [], filings: [], answer: null });
   });
 
-  it('stops in front of an entry of a newer version, of either kind, and applies nothing of it', () => {
+  it("throws on a newer command or configuration entry without applying it", () => {
     const machine = new Machine();
     applyAll(machine, logOf([]));
     const { index, digest } = machine;
@@ -321,13 +321,13 @@ describe('the state machine', () => {
     ])
       expect(() => machine.apply({ index: index + 1, term: 2, payload })).toThrow(NewerEntryError);
     expect([machine.index, machine.digest]).toEqual([index, digest]);
-    // What only claims to be of no version that there is, is passed over.
+    // A malformed entry that is not from a newer version is skipped.
     for (const v of ['"2"', 'null', '0', '[9]', '1, "body": 2'])
       expect(machine.apply(entryOf(machine.index + 1, `{"v":${v}}`)).changes).toEqual([]);
     expect(machine.apply(entryOf(machine.index + 1, '7')).changes).toEqual([]);
   });
 
-  it('freezes: later changes do not reach a snapshot that is being written', () => {
+  it("isolates a frozen snapshot from later changes", () => {
     const machine = new Machine();
     const log = logOf([
       { type: 'open', node: 'a', session: 'a:1' },
@@ -348,7 +348,7 @@ describe('the state machine', () => {
     expect(text).not.toContain('"p2"');
   });
 
-  it('puts on record who changed who belongs', () => {
+  it("records membership changes in the activity log", () => {
     const machine = new Machine();
     const rename: Proposal = {
       ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
@@ -363,7 +363,7 @@ describe('the state machine', () => {
     });
   });
 
-  it('keeps the roster: begun by the founding, changed by its commands, led by the configuration', () => {
+  it("derives the roster from the bootstrap record, roster commands and configuration entries", () => {
     const machine = new Machine();
     const run = (seq: number, command: LogCommand): Proposal => ({
       type: 'run',

@@ -1,7 +1,6 @@
 /**
- * The replicated state machine: the shop's records, the sessions and keys that make retries safe, and
- * the digest over all of it. Depends on nothing but the entries applied to it, so that every
- * node that applied the same log holds the same state, byte for byte.
+ * The replicated state machine: the shop's records, the sessions and idempotency keys that make retries safe,
+ * and a digest of them all. Deterministic: nodes that apply the same log have byte-identical state.
  */
 import { type Applied as Done, apply as applyCommand, applyBatch } from '../../shared/domain/apply.ts';
 import { canonical } from '../../shared/domain/canonical.ts';
@@ -42,7 +41,7 @@ import { RowDigest } from './row-digest.ts';
 import { rosterOf } from './founding-roster.ts';
 import { type Outcome, Sessions } from './sessions.ts';
 
-/** What applying one entry did. `answer`: what the session that sent it waits for. */
+/** The effects of applying one entry. `answer` is the outcome for the submitting session. */
 export type Applied = Readonly<{
   index: Index;
   changes: readonly Change[];
@@ -53,13 +52,13 @@ export type Applied = Readonly<{
 /** The state as of one index, to be written as snapshot records. */
 export type Frozen = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>;
 
-/** Characters of an entry that may be a batch of several commands, each of which may make a hundred spools. */
+/** Entry length in characters from which it may be a batch. Each command in a batch may create 100 spools. */
 const LARGE = 1_000;
-/** Whether there may be anything to `prepare` for it. */
+/** Whether the entry is worth passing through `prepare`. */
 const isLarge = ({ payload }: Entry): boolean => payload.kind === 'command' && payload.data.length >= LARGE;
-/** What a command does, and its hash, where it has a key. */
+/** A command's precomputed effects, and its hash if it has an idempotency key. */
 type WorkedOut = Readonly<{ done: Done; hash: string | undefined }>;
-/** An entry that was read, and perhaps worked out, before it is applied. */
+/** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
 type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; workedOut?: WorkedOut }>;
 
 const NO_CHANGES: Pick<Applied, 'changes' | 'filings'> = { changes: [], filings: [] };
@@ -67,7 +66,7 @@ const nothing = ({ index }: Readonly<{ index: Index }>): Applied => ({ index, ..
 
 export class Machine {
   readonly #digest = new Digest();
-  /** What the digest counts once, by its name. */
+  /** Digest items of singleton values, by name. */
   readonly #single = new Map<string, Item>();
   readonly #archives = {
     jobs: new SegmentedArchive('jobs', this.#digest),
@@ -75,7 +74,7 @@ export class Machine {
     activity: new SegmentedArchive('activity', this.#digest),
   };
   readonly #tables = new Tables(this.#archives);
-  /** What a snapshot says that its records amount to. */
+  /** The digest declared by the snapshot being restored. */
   #declared: string | null = null;
   readonly #sessions = new Sessions(this.#digest);
   readonly #keys = new Keys(this.#digest.sum);
@@ -101,7 +100,7 @@ export class Machine {
   get index(): Index {
     return this.#index;
   }
-  /** Of that entry. */
+  /** Term of the last entry applied. */
   get term(): Term {
     return this.#term;
   }
@@ -109,7 +108,7 @@ export class Machine {
   get age(): number {
     return this.#age;
   }
-  /** Of the rules that the shop goes by. */
+  /** The shop's active rules version. */
   get version(): number {
     return this.#version;
   }
@@ -119,11 +118,11 @@ export class Machine {
   get founding(): Founding | null {
     return this.#founding;
   }
-  /** Who belongs; replaced, never mutated. */
+  /** Replaced on change, never mutated. */
   get roster(): Roster {
     return this.#roster;
   }
-  /** What was answered to writes under keys that begin so, by the rest of the key. */
+  /** Results for idempotency keys that start with `prefix`, indexed by the rest of the key. */
   answers(prefix: string): ReadonlyMap<string, LogAnswer> {
     return this.#keys.answers(prefix);
   }
@@ -132,8 +131,8 @@ export class Machine {
   }
 
   /**
-   * Works out what the next entry will do, where that takes long, and touches nothing: `apply`, which has to come next,
-   * goes by it. Others may look at the state between two steps.
+   * Precomputes the effects of a large entry in steps, without changing the state, so reads are safe between
+   * steps. `apply` must be called next and uses the result.
    * @throws NewerEntryError
    */
   *prepare(entry: Entry): Generator<undefined, void> {
@@ -156,7 +155,7 @@ export class Machine {
     yield;
   }
 
-  /** To be taken before an entry after which the digest is asked for: then that costs nothing to speak of. */
+  /** Hashes pending items in steps ahead of a checkpoint, so that reading the digest is cheap. */
   prepareDigest(): Generator<undefined, void> {
     return this.#digest.makeRoom();
   }
@@ -198,9 +197,9 @@ export class Machine {
     this.#prepared = null;
   }
 
-  /** @param workedOut where that is known already */
+  /** @param precomputed the result of `prepare`, if any */
   #applyEnvelope(index: Index, { at, age, body }: Envelope, workedOut?: WorkedOut): Applied {
-    // A new leader may not have applied its predecessor's last entries when it stamps: age never goes back.
+    // Keep age monotonic: a new leader may stamp entries before applying its predecessor's last ones.
     this.#age = Math.max(this.#age, age);
     if (body.type === 'open') {
       this.#sessions.open(body.session, body.node, this.#age);
@@ -233,7 +232,7 @@ export class Machine {
     return { index, changes, filings, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
-  /** @param hash of the command, where that is known already */
+  /** @param hash the command's hash, if precomputed */
   #once({ key, command }: Run, run: () => LogAnswer, hash?: string): Outcome {
     if (key === undefined) return { kind: 'answered', answer: run() };
     return this.#keys.once(key, hash ?? commandHash(short(command)), this.#age, run);
@@ -243,13 +242,18 @@ export class Machine {
     return { at, index, version: this.#version, actor: this.#actorOf(run) };
   }
 
-  /** Who asked, in names as they are now: an activity tells them when nobody knows the workstation any more. */
+  /**
+   * Resolves the actor to current names, so that an activity stays readable after the workstation is removed.
+   */
   #actorOf({ session, operator = '' }: Run): Actor {
     const node = this.#sessions.nodeOf(session) ?? '';
     return { operator, workstation: memberOf(this.#roster, node)?.name ?? node };
   }
 
-  /** Puts on record what somebody did about who belongs. @param after the roster that comes of it */
+  /**
+   * Records a membership change in the activity log.
+   * @param after the resulting roster
+   */
   #fileDeed(after: Roster, command: RosterCommand, { at, actor }: Meta): readonly Filing[] {
     const deed = deedOf(this.#roster, after, command);
     if (deed === null) return [];
@@ -262,7 +266,7 @@ export class Machine {
     return filings;
   }
 
-  /** @param changes one a row at most, as a draft has them */
+  /** @param changes at most one per row, as produced by a draft */
   #commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
     for (const change of changes) this.#rows.take(change);
     this.#tables.commit(changes, filings);
@@ -290,7 +294,7 @@ export class Machine {
     this.#count('roster', roster);
   }
 
-  /** What there is once in a state counts in place of what it was. */
+  /** Replaces the digest item of a singleton value. */
   #count(name: 'version' | 'founding' | 'roster', value: unknown): void {
     const before = this.#single.get(name);
     if (before !== undefined) this.#digest.remove(before);
@@ -300,8 +304,8 @@ export class Machine {
   }
 
   /**
-   * The state at this index. Cheap: entities are immutable, so only references are copied (2 ms for
-   * 100,000 rows); the records are made as they are iterated, while the machine goes on.
+   * Captures the current state. Entities are immutable, so only references are copied (2 ms for 100,000
+   * rows). Records are serialised lazily while further entries are applied.
    */
   freeze(): Frozen {
     const header = {
@@ -329,7 +333,7 @@ export class Machine {
   }
 
   /**
-   * Takes in one record that `freeze` gave, in that order, on an empty machine.
+   * Loads one record from `freeze`. Call in the original order, starting on an empty state machine.
    * @throws NewerSnapshotError, StateError
    */
   restore(line: string): void {
@@ -361,7 +365,7 @@ export class Machine {
   }
 
   /**
-   * Ends what `restore` began: what was taken in has to amount to what the snapshot's writer had.
+   * Checks the restored state against the snapshot's digest.
    * @throws StateError
    */
   restored(): void {

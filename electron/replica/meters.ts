@@ -1,21 +1,21 @@
 export const WRITE_FAILURES = ['unavailable', 'unknown'] as const;
 export type WriteFailure = (typeof WRITE_FAILURES)[number];
 
-/** Told by a replica how long things took; whoever listens must be quick, and must not throw. Times in ms. */
+/** Metric callbacks of a replica. They must be fast and must not throw. Times are in ms. */
 export type Meters = Readonly<{
-  /** A change that was asked for on this workstation is answered: from when it came in. */
+  /** Latency of a locally submitted command. */
   answered: (ms: number) => void;
-  /** One got no answer: it is certainly not applied, or nobody here knows. */
+  /** A command was not applied, or its outcome is unknown. */
   failed: (outcome: WriteFailure) => void;
-  /** Something is on this workstation's disk: writing and fdatasync. */
+  /** Duration of a disk write, including fdatasync. */
   written: (ms: number) => void;
-  /** Another leader, or the same one elected anew. */
+  /** The leader changed or was re-elected. */
   led: () => void;
-  /** For so long the program was kept from what was due: told with each call of the core's clock, ten a second at rest. */
+  /** Event loop delay, reported each time the tick timer fires (ten times a second when idle). */
   late: (ms: number) => void;
 }>;
 
-/** For a replica that nobody watches. */
+/** Discards all metrics. */
 export const NO_METERS: Meters = {
   answered: () => undefined,
   failed: () => undefined,

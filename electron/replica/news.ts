@@ -1,13 +1,16 @@
-/** When peers are told how this replica is: with every change of it, and while nothing changes more rarely. */
+/** Decides when to send this replica's status to peers: on every change, and occasionally otherwise. */
 
-/** Of so many times that nothing is new, it is said once all the same: it may have been lost, and clocks drift. It wakes every peer. */
+/**
+ * An unchanged status is resent after this many calls, to cover message loss and clock drift. Kept rare
+ * because it wakes every peer.
+ */
 const QUIET_TIMES = 120;
 
 export class News {
   #told: string | null = null;
   #quiet = 0;
 
-  /** @param now what is to be told, but for what changes by itself */
+  /** @param status the status to send, without fields that change over time */
   isDue(now: object): boolean {
     const text = JSON.stringify(now);
     if (text === this.#told && ++this.#quiet < QUIET_TIMES) return false;
@@ -16,7 +19,7 @@ export class News {
     return true;
   }
 
-  /** The time that was told no longer holds. */
+  /** Forces the next send, for example after a clock jump. */
   forget(): void {
     this.#told = null;
   }

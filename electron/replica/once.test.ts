@@ -1,4 +1,4 @@
-/** Writes and the sessions that make them happen once, together, over links and leaders that do their worst. */
+/** Property test of at-most-once writes under message loss, reordering and leader changes. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Digest } from './digest.ts';
@@ -13,12 +13,12 @@ import type { Forwarded } from './wire.ts';
 type Run = Readonly<{ session: string; write: Forwarded }>;
 type Item = Readonly<{ open: string }> | Run;
 
-/** A client's node, two that may lead, and the log, with every message under way in plain sight. */
+/** Models a client node, two possible leaders, the log and all in-flight messages. */
 class World {
   readonly own = new OwnSession('a:1');
   readonly submissions = new Submissions();
   readonly sessions = new Sessions(new Digest());
-  /** How often each change was made, by its name. */
+  /** Number of times each command was applied, by name. */
   readonly applied = new Map<string, number>();
   readonly results = new Map<string, Promise<LogAnswer | Error>>();
   readonly forwards: (Run & { to: number })[] = [];
@@ -38,7 +38,7 @@ class World {
     );
   }
 
-  /** @param to whom this node believes to lead, rightly or not */
+  /** @param to the presumed leader, which may be wrong */
   flush(to: number): void {
     const state = this.own.look((id) => this.sessions.has(id));
     if (state === 'ended') this.submissions.sessionEnded();
@@ -51,7 +51,7 @@ class World {
       this.forwards.push({ session, write, to });
   }
 
-  /** Messages come in any order, so to a leader of now that was none when they were sent. */
+  /** Delivers in any order, so the recipient may have become leader since the message was sent. */
   deliver(n: number): void {
     const [message] = this.forwards.splice(n % Math.max(1, this.forwards.length), 1);
     if (message === undefined) return;
@@ -64,7 +64,7 @@ class World {
     if (message?.session === this.own.id) this.submissions.refused(message.write.seq, message.write.attempt);
   }
 
-  /** @param seen whether the client's node applies it itself, or takes it in with a snapshot */
+  /** @param seen true if the client node applies the entries, false if it receives them in a snapshot */
   commit(count: number, seen: boolean): void {
     for (const item of this.tail.splice(0, count)) this.apply(item, seen);
     if (!seen) this.submissions.sendAgain();
@@ -81,7 +81,7 @@ class World {
     if (seen && session === this.own.id) this.submissions.applied(write.seq, outcome, 0);
   }
 
-  /** Another leads, or nobody; of what was not committed, some is lost with the old one. */
+  /** Changes or removes the leader and loses part of the uncommitted tail. */
   elect(leader: number | null, kept: number, noticed: boolean): void {
     this.leader = leader;
     this.tail.length = Math.min(this.tail.length, kept);
@@ -122,21 +122,21 @@ const step: fc.Arbitrary<(world: World) => void> = fc.oneof(
     weight: 4,
     arbitrary: fc.constantFrom(20, 500, 1_000, 2_000).map((ms) => (world: World) => world.pass(ms)),
   },
-  // A copy of this node was started elsewhere: its session ends this one's.
+  // A clone of this node starts elsewhere and its session ends this one.
   {
     weight: 1,
     arbitrary: fc.constant((world: World) => void world.tail.push({ open: `b:${++world.rivals}` })),
   },
 );
 
-it('a change is made once at most, and nobody is ever told anything else than what became of it, then or later (edge case 34)', async () => {
+it("applies a command at most once and never misreports its outcome", async () => {
   const told = { answered: 0, notApplied: 0, unknown: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
       const world = new World();
       world.sessions.open('a:1', 'a', 0);
       for (const one of steps) one(world);
-      // Whoever was told "not applied" has been told; what is still under way arrives now, and is appended.
+      // Report "not applied" timeouts first, then deliver and append everything still in flight.
       world.pass(2_000);
       for (world.leader ??= 0; world.forwards.length > 0;) {
         world.leader = world.forwards[0]!.to;
@@ -162,6 +162,6 @@ it('a change is made once at most, and nobody is ever told anything else than wh
     }),
     { numRuns: 400 },
   );
-  // The histories reach every kind of answer.
+  // The generated histories cover every kind of outcome.
   expect(Math.min(...Object.values(told))).toBeGreaterThan(100);
 });

@@ -1,4 +1,3 @@
-/** What a replica is made with. */
 import type { Change, Filing } from '../../shared/domain/model.ts';
 import type { Hello, Links, RefusalCode } from '../links/types.ts';
 import type { Configuration, CoreOptions, Index, NodeId, Restored } from '../raft/types.ts';
@@ -9,32 +8,35 @@ import type { Meters } from './meters.ts';
 import type { Clock } from './stamps.ts';
 import type { WireMessage } from './wire.ts';
 
-/** Times in milliseconds, counts as named. */
+/** Durations are in milliseconds. */
 export type Timing = Readonly<{
   tick: number;
   heartbeat: number;
-  /** Between heartbeats to who does not vote. */
+  /** Heartbeat interval for learners. */
   learnerHeartbeat: number;
-  /** Between those to one that has everything. */
+  /** Heartbeat interval for learners that are up to date. */
   restHeartbeat: number;
   /** Election timeouts are drawn from [election, 2 × election). */
   election: number;
   /** After the leader's connection closed, a campaign starts within this time. */
   disconnect: number;
-  /** Whose own write takes this long says so and is not counted on; a leader hands over. */
+  /**
+   * A node whose write takes this long reports a stalled disk and is treated as unavailable. A leader
+   * transfers leadership.
+   */
   stalledDisk: number;
-  /** How often each node tells the others how far it is. */
+  /** Interval between status messages. */
   status: number;
-  /** Between snapshots: entries, or their bytes where they are large. */
+  /** A snapshot is taken after this many entries or bytes. */
   snapshotEntries: number;
   snapshotBytes: number;
-  /** Entries kept behind a snapshot, so that whoever was away for a moment needs no snapshot. */
+  /** Entries retained after a snapshot, so that a briefly absent follower can catch up from the log. */
   keepBehindSnapshot: number;
-  /** Bytes of entries that a leader holds for who catches up, before a snapshot and behind it (`raft/catching-up.ts`). */
+  /** Bytes of log that a leader retains for a follower that is catching up, on either side of a snapshot. */
   catchUpBytes: number;
-  /** Entries that are committed and wait to be applied, in bytes: beyond that this node is behind (`raft/pressure.ts`). */
+  /** Bytes of committed but unapplied entries above which this node applies backpressure. */
   unappliedBytes: number;
-  /** Entries between comparisons of what the replicas hold. */
+  /** Entries between divergence checks. */
   digestEntries: number;
 }>;
 
@@ -57,7 +59,7 @@ export const defaultTiming: Timing = {
 
 export type ReplicaOptions = Readonly<{
   id: NodeId;
-  /** Unlike every earlier boot's: makes this boot's session its own. */
+  /** Unique per boot. Identifies this boot's session. */
   boot: string;
   storage: Storage;
   restored: Restored;
@@ -66,34 +68,34 @@ export type ReplicaOptions = Readonly<{
   timing?: Timing;
   clock?: Clock;
   random?: () => number;
-  /** Absent: nobody watches how long things take. */
+  /** Defaults to no metrics. */
   meters?: Meters;
   on: Readonly<{
-    /** Committed changes, applied here. */
+    /** Committed changes were applied locally. */
     changes: (
       batch: Readonly<{ from: Index; to: Index; changes: readonly Change[]; filings: readonly Filing[] }>,
     ) => void;
     /** The state was replaced by a snapshot. */
     reset: () => void;
-    /** Leadership, links or progress changed. */
+    /** Leadership, connections or progress changed. */
     status: () => void;
-    /** Time passes (`timing.status`): for whoever has to look after something now and then, and need not wake the computer for it. */
+    /** Called every `timing.status` ms, so that periodic work needs no timer of its own. */
     beat: () => void;
     up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
-    /** Somebody refused this node (`LinkEvents.refused`). */
+    /** A peer rejected this node's connection. */
     refused: (peer: NodeId | null, code: RefusalCode) => void;
-    /** Who belongs changed; also told once after a start. */
+    /** The roster changed. Also called once after startup. */
     roster: (roster: Roster) => void;
-    /** A peer says something beside Raft. */
+    /** A peer sent a control message. */
     aside: (from: NodeId, aside: Aside) => void;
-    /** A write has ended that counted as hanging (`timing.stalledDisk`); it took so many ms. */
+    /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
-    /** The node cannot go on: its disk or its state failed, or is wrong (`DivergedError`). It has stopped taking part. */
+    /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`). */
     fatal: (cause: unknown) => void;
   }>;
 }>;
 
-/** The core counts in ticks where people count in milliseconds. */
+/** Builds the Raft core's options, converting milliseconds to ticks. */
 export function coreOptions(options: ReplicaOptions, timing: Timing): CoreOptions {
   const ticks = (ms: number) => Math.max(1, Math.round(ms / timing.tick));
   return {

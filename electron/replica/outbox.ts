@@ -1,6 +1,6 @@
 /**
- * What this node's users wait for, writes and reads, and the way of it to the leader: nothing is sent
- * unless one is in reach that can get a majority, so what waits in vain is known not to be applied.
+ * Holds this node's pending writes and reads and routes them to the leader. Sends only to a reachable leader
+ * with a quorum, so a request that times out unsent was definitely not applied.
  */
 import { type AnswerTo, type LogInput, short } from './envelope.ts';
 import type { Links } from '../links/types.ts';
@@ -19,16 +19,16 @@ export type OutboxOptions = Readonly<{
   proposals: Proposals;
   /** Monotonic ms. */
   now: () => number;
-  /** The node to send to: a leader that is in reach and, where it is this node, reaches a majority. */
+  /** Returns the leader if it is reachable. If this node leads, it must also reach a quorum. */
   leaderInReach: () => NodeId | null;
-  /** Whether anything may be written at all now. */
+  /** Whether writes are currently allowed. */
   mayWrite: () => boolean;
-  /** Whether a session is open in the state as applied here. */
+  /** Whether a session is open in the locally applied state. */
   hasSession: (id: string) => boolean;
   log: () => LogSeen;
-  /** Puts the question for a read index to the core. */
+  /** Requests a read index from the core. */
   askRead: (ref: number) => void;
-  /** Ms between requests to open the session. */
+  /** Interval in ms between requests to open the session. */
   openEvery: number;
   meters: WriteMeters;
 }>;
@@ -50,7 +50,7 @@ export class Outbox {
   submit<C extends LogInput>(command: C, by: By): Promise<AnswerTo<C>> {
     const answer = this.#submissions.add(command, by, this.#options.now());
     this.schedule();
-    // The state machine answers each kind of command in kind; answers travel through one table of sessions.
+    // The result type matches the command type, but the shared session table erases it.
     return answer as Promise<AnswerTo<C>>;
   }
 
@@ -60,34 +60,34 @@ export class Outbox {
     return done;
   }
 
-  /** Changes without an answer yet. */
+  /** Number of commands awaiting a result. */
   get waiting(): number {
     return this.#submissions.size;
   }
 
-  /** Whether that session is this boot's. */
+  /** Whether the session belongs to this boot. */
   isOwn(session: string): boolean {
     return session === this.#session.id;
   }
 
-  /** A command was applied here. */
+  /** Handles the outcome of a locally applied command. */
   outcome(session: string, seq: number, outcome: Outcome): void {
     if (session === this.#session.id) this.#submissions.applied(seq, outcome, this.#options.now());
   }
 
-  /** A peer says that it did not append these sendings. */
+  /** Handles attempts that the recipient did not append. */
   refused(session: string, writes: readonly Readonly<{ seq: number; attempt: number }>[]): void {
     if (session !== this.#session.id) return;
     for (const { seq, attempt } of writes) this.#submissions.refused(seq, attempt);
   }
 
-  /** Entries up to here are applied here. */
+  /** Called when entries up to `index` have been applied locally. */
   applied(index: Index): void {
     this.reads.applied(index);
     this.schedule();
   }
 
-  /** The state was replaced: answers may have gone by unseen, so the question is put again. */
+  /** Resends pending writes, because a snapshot may have skipped over their results. */
   replaced(): void {
     this.#submissions.sendAgain();
     this.schedule();
@@ -99,7 +99,10 @@ export class Outbox {
     this.schedule();
   }
 
-  /** Gives up what waited too long, and sends what is due. @param why no leader takes it, in words */
+  /**
+   * Expires overdue requests and sends those that are due.
+   * @param reason describes why no leader is available
+   */
   tick(why: () => string): void {
     const now = this.#options.now();
     this.#submissions.expire(now, why);
@@ -107,7 +110,7 @@ export class Outbox {
     this.#flush();
   }
 
-  /** Sends with the next turn of the event loop, together with all that comes until then. */
+  /** Flushes on the next event loop turn, batching everything submitted until then. */
   schedule(): void {
     if (this.#scheduled || this.#stopped) return;
     this.#scheduled = true;
@@ -117,7 +120,7 @@ export class Outbox {
     });
   }
 
-  /** Everything that waits is answered. */
+  /** Rejects all pending requests. */
   stop(): void {
     this.#stopped = true;
     this.#submissions.stop();
@@ -128,7 +131,7 @@ export class Outbox {
     if (this.#stopped) return;
     const session = this.#session.look(this.#options.hasSession);
     if (session === 'ended') this.#submissions.sessionEnded();
-    // So it is at rest, with every tick.
+    // Fast path for idle ticks.
     if (session === 'open' && this.#submissions.size === 0 && !this.reads.isAsking) return;
     const leader = this.#options.leaderInReach();
     if (leader === null) return;

@@ -1,4 +1,4 @@
-/** More is asked of a shop, or of one of its workstations, than it gets done: that must not make still more work. */
+/** Overloading a shop or a workstation must not create additional work. */
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '../../shared/domain/commands.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
@@ -16,24 +16,24 @@ const FULL_BATCH = {
 const isRaft = (message: WireMessage, type: string) =>
   message.type === 'raft' && message.message.type === type;
 
-describe.each(['who leads', 'who follows'])('while a majority takes long, at %s', (where) => {
+describe.each(['the leader', 'a follower'])("with a slow quorum, on %s", (where) => {
   async function slowShop(ms: number) {
     const shop = await openShop();
     const leader = await shop.ready();
-    const { running } = shop.node(where === 'who leads' ? leader : shop.followers()[0]!);
+    const { running } = shop.node(where === 'the leader' ? leader : shop.followers()[0]!);
     const lastIndex = () => shop.node(leader).running.core.lastIndex;
     const before = lastIndex();
     shop.meddle((_from, _to, message) => (isRaft(message, 'appendReply') ? { later: ms } : 'pass'));
     return { shop, running, appended: () => lastIndex() - before };
   }
 
-  it('a write that waits in the log is not put there again', async () => {
+  it("does not append a pending write twice", async () => {
     const { shop, running, appended } = await slowShop(4_000);
     expect(await shop.settled(running.submit(addPrinter('MK4')))).toMatchObject({ ok: true });
     expect(appended()).toBe(1);
   });
 
-  it('only so much is left in doubt, and the rest is certainly not applied', async () => {
+  it("limits writes with an unknown outcome and rejects the rest as not applied", async () => {
     const { shop, running, appended } = await slowShop(8_000);
     const asked = Array.from({ length: 10 }, () => running.submit(FULL_BATCH));
     const errors = await shop.settled(Promise.all(asked.map((one) => one.catch((cause: unknown) => cause))));
@@ -43,7 +43,7 @@ describe.each(['who leads', 'who follows'])('while a majority takes long, at %s'
     expect(appended()).toBe(sent);
   });
 
-  it('a single change neither waits for batches, nor is refused for them', async () => {
+  it("neither delays nor rejects a single command because of batches", async () => {
     const { shop, running } = await slowShop(3_000);
     const asked = Array.from({ length: MAX_COMMANDS / MAX_BATCH }, () => running.submit(FULL_BATCH));
     const batches = Promise.allSettled(asked);
@@ -52,7 +52,7 @@ describe.each(['who leads', 'who follows'])('while a majority takes long, at %s'
   });
 });
 
-it('a write that was lost is sent again, though the log never rests', async () => {
+it("resends a lost write even if the log is never idle", async () => {
   const shop = await openShop();
   const leader = await shop.ready();
   const follower = shop.node(shop.followers()[0]!);
@@ -71,7 +71,7 @@ it('a write that was lost is sent again, though the log never rests', async () =
   await shop.settled(Promise.all([answer, ...others]));
 });
 
-describe('a follower that has fallen behind', () => {
+describe("a lagging follower", () => {
   async function behind(ms: number) {
     const shop = await openShop();
     const leader = shop.node(await shop.ready());
@@ -84,14 +84,14 @@ describe('a follower that has fallen behind', () => {
     return { shop, leader, slow, catchUp };
   }
 
-  it('knows by how much, though its own log does not show it', async () => {
+  it("reports lag that its own log does not show", async () => {
     const { shop, slow, catchUp } = await behind(2_000);
     expect(slow.running.status()).toMatchObject({ lag: 2, applied: slow.running.core.commit });
     catchUp();
     await shop.until('it has caught up', () => slow.running.status().lag === 0);
   });
 
-  it('for a moment takes changes as ever, and does not take them for lost', async () => {
+  it("accepts writes during a short lag and does not resend them", async () => {
     const { shop, leader, slow, catchUp } = await behind(1_500);
     const before = leader.running.core.lastIndex;
     const answer = slow.running.submit(addPrinter('MK4'));
@@ -101,7 +101,7 @@ describe('a follower that has fallen behind', () => {
     expect(await shop.settled(answer)).toMatchObject({ ok: true });
   });
 
-  it('for long refuses changes whose answers it would not see in time, until it has caught up', async () => {
+  it("rejects writes during a long lag until it has caught up", async () => {
     const { shop, leader, slow, catchUp } = await behind(5_500);
     expect(await shop.settled(slow.running.submit(addPrinter('MK4')))).toEqual(
       new NotApplied('this workstation is still catching up with the others; try again in a moment'),
@@ -115,7 +115,7 @@ describe('a follower that has fallen behind', () => {
   });
 });
 
-it('nobody waits for entries that only a former leader, or one that does not lead, says it has', async () => {
+it("ignores progress reported by followers and former leaders", async () => {
   const shop = await openShop();
   const leader = await shop.ready();
   const [one = '', other = ''] = shop.followers();

@@ -9,7 +9,7 @@ function follower() {
   };
 }
 
-it('is what is committed here, or was applied by the leader a moment ago, and is not applied', () => {
+it("counts unapplied entries that are committed locally or were applied by the leader", () => {
   const { own, lag } = follower();
   Object.assign(own, { applied: 2, commit: 5 });
   lag.heard(100);
@@ -23,7 +23,7 @@ it('is what is committed here, or was applied by the leader a moment ago, and is
 it.each([
   { behindMs: 4_500, isFar: false },
   { behindMs: 5_000, isFar: true },
-])('is far by time, not by number: $behindMs ms behind a leader that goes on', ({ behindMs, isFar }) => {
+])("measures being far behind in time, not entries: $behindMs ms", ({ behindMs, isFar }) => {
   const { own, lag } = follower();
   for (own.now = 0; own.now < 20_000; own.now += 500) {
     own.applied = own.now - behindMs;
@@ -32,7 +32,7 @@ it.each([
   }
 });
 
-it("stays far while nothing more is heard, and goes by another leader's word from when that leads", () => {
+it("stays far behind without new reports and resets on a leader change", () => {
   const { own, lag } = follower();
   lag.heard(100);
   own.now = 60_000;
@@ -44,7 +44,7 @@ it("stays far while nothing more is heard, and goes by another leader's word fro
   expect([lag.isFar, lag.entries]).toEqual([true, 40]);
 });
 
-it('tells, while it is far, when it last had what the leader had', () => {
+it("reports the time since it last kept up while far behind", () => {
   const { own, lag } = follower();
   for (own.now = 0; own.now <= 20_000; own.now += 500) {
     own.applied = Math.min(own.now, 8_000);

@@ -1,13 +1,13 @@
 /**
- * How far this replica is behind the shop. Its own log cannot tell: a follower's commit index ends where its log does (Raft fig. 2),
- * however far the others are. What the leader says that it has applied does. Times are the clock's and not ticks, of which a
- * computer that is too slow has too few.
+ * Measures this replica's lag from the applied index that the leader reports. The local log cannot show it,
+ * because a follower's commit index never exceeds its last entry (Raft fig. 2). Uses the clock rather than
+ * ticks, which an overloaded machine misses.
  */
 import type { Index } from '../raft/types.ts';
 
-/** What the leader has only just said may overtake the entries, which learners get in batches. */
+/** A status message can overtake the entries it covers, which learners receive in batches. */
 const DUE_MS = 500;
-/** A write waits 5 s for its outcome (`submissions.ts`), and the leader tells how far it is twice a second. */
+/** The 5 s write timeout minus the leader's status interval. */
 const FAR_MS = 4_500;
 
 export type OwnLagOptions = Readonly<{
@@ -19,9 +19,12 @@ export type OwnLagOptions = Readonly<{
 
 export class OwnLag {
   readonly #options: OwnLagOptions;
-  /** What the leader has said within `FAR_MS`, and last before that; the oldest first. */
+  /** The leader's reports within `FAR_BEHIND_MS`, plus the one before. Oldest first. */
   #heard: Readonly<{ at: number; applied: Index }>[] = [];
-  /** When the leader last said something that was then applied here within `FAR_MS`; at first when this replica began. */
+  /**
+   * Time of the last report that this replica caught up with within `FAR_BEHIND_MS`. Initially the start
+   * time.
+   */
   #keptUpAt: number;
 
   constructor(options: OwnLagOptions) {
@@ -29,23 +32,23 @@ export class OwnLag {
     this.#keptUpAt = options.now();
   }
 
-  /** Entries that are known to be committed, and are not applied here. */
+  /** Number of entries known to be committed but not applied locally. */
   get entries(): number {
     const { applied, commit } = this.#options;
     return Math.max(0, Math.max(commit(), this.#leaderBefore(DUE_MS)) - applied());
   }
 
-  /** Whether a write that is sent now would be made, and its answer not be seen here in time. */
+  /** Whether a write sent now would commit but time out before being applied locally. */
   get isFar(): boolean {
     return this.#options.applied() < this.#leaderBefore(FAR_MS);
   }
 
-  /** While it is far: ms since it last kept up, or since it began if it never has. Otherwise 0. */
+  /** Time in ms since the replica last kept up (or started), or 0 unless it is far behind. */
   get farMs(): number {
     return this.isFar ? this.#options.now() - this.#keptUpAt : 0;
   }
 
-  /** The leader says that it has applied the log up to there. */
+  /** Records the applied index reported by the leader. */
   heard(applied: Index): void {
     const [at, here] = [this.#options.now(), this.#options.applied()];
     this.#keptUpAt = this.#heard.findLast((said) => said.applied <= here)?.at ?? this.#keptUpAt;
@@ -54,8 +57,8 @@ export class OwnLag {
   }
 
   /**
-   * What the one before it said counts no more: nobody would take it back, should that have been lost with its disk.
-   * @param applied what the new one said before it was known to lead, if anything
+   * Discards the previous leader's reports, which would never be corrected if it had lost its disk.
+   * @param applied the new leader's last reported index, if any
    */
   leaderChanged(applied?: Index): void {
     this.#heard = [];

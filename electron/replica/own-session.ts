@@ -1,13 +1,13 @@
 /**
- * The session of this boot in the replicated state. It should last as long as the boot; where it ends
- * before (unused for a day, or a copy of this node started elsewhere), the next one has another name, because
- * in one opened again under the old name a late copy of an applied command would be applied again.
+ * This boot's client session in the replicated state. If it ends early (unused for a day, or a clone of this
+ * node started), the next session gets a new id. Reopening the old id would let a late duplicate be applied
+ * twice.
  */
 export type SessionState =
   | 'open'
   /** Not opened yet. */
   | 'closed'
-  /** It was open and is not any more; the id is a new one's now. */
+  /** The session has just ended, and `id` now names its successor. */
   | 'ended';
 
 export class OwnSession {
@@ -16,7 +16,7 @@ export class OwnSession {
   #wasOpen = false;
   #askedAt = -Infinity;
 
-  /** @param boot unlike that of any other boot of any node */
+  /** @param boot unique across all boots of all nodes */
   constructor(boot: string) {
     this.#boot = boot;
   }
@@ -25,7 +25,7 @@ export class OwnSession {
     return this.#ended === 0 ? this.#boot : `${this.#boot}:${this.#ended}`;
   }
 
-  /** @param has whether a session is open in the state as applied here */
+  /** @param has whether a session is open in the locally applied state */
   look(has: (id: string) => boolean): SessionState {
     if (has(this.id)) {
       this.#wasOpen = true;
@@ -38,14 +38,14 @@ export class OwnSession {
     return 'ended';
   }
 
-  /** Whether to ask now that it be opened; counts as asked. @param every ms between questions */
+  /** Returns true if an open request is due, and records it as sent. */
   due(now: number, every: number): boolean {
     if (now - this.#askedAt < every) return false;
     this.#askedAt = now;
     return true;
   }
 
-  /** Whoever was asked may not have been heard. */
+  /** Allows an immediate retry, since the last request may have been lost. */
   leaderChanged(): void {
     this.#askedAt = -Infinity;
   }

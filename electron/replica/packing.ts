@@ -1,28 +1,28 @@
 /**
- * When a segment of an archive is full, and packing it: that takes a few milliseconds, and an import fills several at once.
- * So those that will be full with what is about to be added are packed before, each in a turn of its own.
+ * Compresses full archive segments. Each takes a few milliseconds and an import fills several at once, so
+ * segments are compressed in advance, one per step.
  */
 import { hash } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 
-/** A segment is full with whichever comes first. */
+/** A segment is full when it reaches either limit. */
 const SEGMENT_RECORDS = 256;
 const SEGMENT_CHARACTERS = 96 * 1024;
 
-/** Records that fill no segment yet: the position of the first, and the line of each. */
+/** The unsealed records: the position of the first, and one line each. */
 type Filling = Readonly<{ first: number; lines: readonly string[]; characters: number }>;
 
-/** `lines`: one a record; `sha256` of their text, in hexadecimal; `bytes`: that text, deflated. */
+/** `lines`: one per record. `sha256`: hex hash of their text. `bytes`: the deflated text. */
 type Packed = Readonly<{ lines: readonly string[]; sha256: string; bytes: Buffer }>;
 
 export const isFull = (records: number, characters: number): boolean =>
   records >= SEGMENT_RECORDS || characters >= SEGMENT_CHARACTERS;
 
 export class Packing {
-  /** By the position of its first record. */
+  /** Precompressed segments by the position of their first record. */
   readonly #packed = new Map<number, Packed>();
 
-  /** Packs what will be full once these lines are added to what is there, in steps. */
+  /** Compresses, in steps, the segments that the `added` lines will fill. */
   *expect(added: Iterable<string>, filling: Filling): Generator<undefined, void> {
     this.#packed.clear();
     let [first, lines, characters] = [filling.first, [...filling.lines], filling.characters];
@@ -41,7 +41,7 @@ export class Packing {
   pack(first: number, lines: readonly string[]): Packed {
     const known = this.#packed.get(first);
     this.#packed.delete(first);
-    // What was expected may not have come.
+    // The lines actually added may differ from those precompressed.
     const isKnown = known?.lines.length === lines.length && known.lines.every((line, n) => line === lines[n]);
     return isKnown ? known : pack(lines);
   }

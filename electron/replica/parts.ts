@@ -1,4 +1,4 @@
-/** What a replica consists of, and who of it speaks with whom. */
+/** The components of a replica and the wiring between them. */
 import type { Links } from '../links/types.ts';
 import { createCore } from '../raft/core.ts';
 import type { Effect, Message, NodeId, Term } from '../raft/types.ts';
@@ -36,32 +36,32 @@ export type Parts = Readonly<{
   comparison: Comparison;
   exchange: StatusExchange;
   lag: OwnLag;
-  /** Whether the disk hangs. */
+  /** Whether the disk is stalled. */
   isStalled: () => boolean;
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
-  /** A message broke the protocol, or a snapshot came to nothing. */
+  /** A message violated the protocol, or a snapshot was discarded. */
   dropped: (reason: string) => void;
-  /** Something that people may want to see changed. */
+  /** The replica's status changed. */
   status: () => void;
   failed: (cause: unknown) => void;
 }>;
 
-/** What the parts need of the whole. */
+/** Callbacks from the components to the replica. */
 export type Whole = Pick<Parts, 'leadership' | 'dropped' | 'failed'> &
   Readonly<{
-    /** So many ticks have passed. */
+    /** Called with the number of elapsed ticks. */
     tick: (ticks: number) => void;
-    /** Stamps the bodies and hands them to the core under that reference. */
+    /** Timestamps the bodies and proposes them to the core under `ref`. */
     propose: (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
-    /** The node that can take a write or tell a read index now, or null. */
+    /** The node that can currently accept a write or serve a read index, or null. */
     leaderInReach: () => NodeId | null;
-    /** Whether a majority is in reach, but only with some whose disks hang. */
+    /** Whether the reachable quorum depends on voters with stalled disks. */
     lacksDisks: () => boolean;
   }>;
 
-/** Puts them together; nothing happens before the first input. */
+/** Creates and connects the components. They are inactive until the first input. */
 export function assemble(options: ReplicaOptions, whole: Whole): Parts {
   const { id, boot, storage, restored, links, on } = options;
   const { timing = defaultTiming, clock = systemClock, meters = NO_METERS } = options;
@@ -75,14 +75,14 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     (input) => {
       const occasion = occasionOf(input);
       if (occasion === 'news') ticks.stir();
-      // One that came to lead may still hear the leader before it.
+      // A new leader may still receive its predecessor's heartbeats.
       else if (occasion === 'heartbeat' && driver.view().role !== 'leader') ticks.awake();
     },
   );
   const ticks = new Ticks({
     clock,
     ...{ tick: timing.tick, silence: timing.election - timing.heartbeat },
-    // Who waits for an answer is given up on time, and for a disk that hangs only so long.
+    // Tick at full rate while busy, so that request timeouts and disk stalls are detected on time.
     calm: () => (outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? core.calmTicks() : 1),
     work: whole.tick,
     rest: () => state.rest(),
@@ -134,7 +134,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
     hasSession: (session) => state.machine.hasSession(session),
     log: () => {
       const { leader, lastIndex } = driver.view();
-      // The leader may hold more than it can send.
+      // The leader may have entries that it has not sent yet.
       const told = leader === null ? undefined : exchange.peers.get(leader);
       return { applied: state.machine.index, last: Math.max(lastIndex, told?.last ?? 0) };
     },
@@ -186,7 +186,7 @@ export function assemble(options: ReplicaOptions, whole: Whole): Parts {
   return parts;
 }
 
-/** Routes an effect of the Raft core to the part that handles it. */
+/** Routes an effect of the Raft core to the component that handles it. */
 function carryOut(parts: Parts, effect: Effect): void {
   const { links, storage, driver, state, outbox, proposals } = parts;
   switch (effect.type) {
@@ -232,7 +232,7 @@ function carryOut(parts: Parts, effect: Effect): void {
   }
 }
 
-/** What went to one peer goes to the next as the same object, so that links encode it once. */
+/** Reuses the wrapper for consecutive peers, so that the transport encodes the message once. */
 let wired: Of<'raft'> | null = null;
 
 function onWire(message: Message): Of<'raft'> {

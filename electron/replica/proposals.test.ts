@@ -7,7 +7,7 @@ const sessionsOf = (bodies: readonly Proposal[]) =>
   bodies.map((body) => ('session' in body ? body.session : ''));
 const body = (session: string): Proposal => ({ type: 'open', node: 'a', session });
 
-/** Proposals whose core appends one entry for each body, and what was proposed. */
+/** A batcher whose fake core appends one entry per body and records the proposals. */
 function leading() {
   const proposed: string[][] = [];
   let last = 0;
@@ -19,7 +19,7 @@ function leading() {
   return { proposals, proposed, last: () => last };
 }
 
-it('makes one proposal of all that arrive in one turn, in their order, and none within the call', async () => {
+it("batches bodies from one event loop turn in order, never synchronously", async () => {
   const { proposals, proposed } = leading();
   proposals.add([body('1'), body('2')]);
   proposals.add([body('3')]);
@@ -28,7 +28,7 @@ it('makes one proposal of all that arrive in one turn, in their order, and none 
   expect(proposed).toEqual([['1', '2', '3']]);
 });
 
-it('tells of a refusal everybody whose bodies were in it, once, and nobody else', async () => {
+it("reports a rejection once to each submitter in that proposal only", async () => {
   const told: string[] = [];
   const refs: number[] = [];
   const proposals = new Proposals((ref) => refs.push(ref));
@@ -43,8 +43,8 @@ it('tells of a refusal everybody whose bodies were in it, once, and nobody else'
   expect(told).toEqual(['a', 'b']);
 });
 
-describe('while what was proposed before is not committed', () => {
-  /** One entry is under way, and three wait. */
+describe("while the previous proposal is uncommitted", () => {
+  /** One entry is in flight and three are queued. */
   async function held() {
     const made = leading();
     for (const name of ['0', '1', '2', '3']) {
@@ -55,7 +55,7 @@ describe('while what was proposed before is not committed', () => {
     return made;
   }
 
-  it('all that arrives becomes one proposal, made as soon as it is', async () => {
+  it("batches new bodies and proposes them on commit", async () => {
     const { proposals, proposed } = await held();
     proposals.committed(0);
     expect(proposed).toHaveLength(1);
@@ -67,7 +67,7 @@ describe('while what was proposed before is not committed', () => {
     expect(proposed).toEqual([['0'], ['1', '2', '3'], ['4']]);
   });
 
-  it('nothing waits for longer than a tick: the disks of a majority may be slow', async () => {
+  it("holds bodies for at most one tick", async () => {
     const { proposals, proposed } = await held();
     proposals.release();
     expect(proposed).toEqual([['0'], ['1', '2', '3']]);
@@ -75,7 +75,7 @@ describe('while what was proposed before is not committed', () => {
     expect(proposed).toHaveLength(2);
   });
 
-  it('nothing waits where that took longer than a tick the last time, until it is quicker again', async () => {
+  it("holds nothing while commits take longer than a tick", async () => {
     const { proposals, proposed, last } = leading();
     const add = async (name: string) => {
       proposals.add([body(name)]);
@@ -92,7 +92,7 @@ describe('while what was proposed before is not committed', () => {
     expect(proposed).toEqual([['0'], ['1'], ['2'], ['3']]);
   });
 
-  it('nothing is proposed twice or in the call, when it is before anybody looked', async () => {
+  it("does not propose twice or synchronously if the commit precedes the scheduled flush", async () => {
     const { proposals, proposed, last } = leading();
     proposals.add([body('0')]);
     await turn();
@@ -104,7 +104,7 @@ describe('while what was proposed before is not committed', () => {
   });
 });
 
-it('waits for nothing that an earlier leader proposed', async () => {
+it("does not wait for a proposal from before a leader change", async () => {
   const { proposals, proposed } = leading();
   proposals.add([body('1')]);
   await turn();
@@ -114,7 +114,7 @@ it('waits for nothing that an earlier leader proposed', async () => {
   expect(proposed).toEqual([['1'], ['2']]);
 });
 
-it('waits for nothing that was refused', async () => {
+it("does not wait for a rejected proposal", async () => {
   const proposed: string[][] = [];
   const proposals = new Proposals((ref, bodies) => {
     proposed.push(sessionsOf(bodies));

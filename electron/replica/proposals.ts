@@ -1,31 +1,34 @@
 /**
- * Bodies that wait to be appended by this node as leader. All that arrive in one turn of the event loop, or while what was
- * proposed before is on its way to the disks of a majority, become one proposal, so they share messages and an fsync
- * (dissertation §10.2.2): each proposal costs every node the same, however much is in it.
+ * Batches entry bodies on the leader. Bodies that arrive in one event loop turn, or while the previous
+ * proposal is uncommitted, become one proposal and share messages and an fsync (dissertation §10.2.2). A
+ * proposal's cost barely depends on its size.
  */
 import type { Index, NodeId } from '../raft/types.ts';
 import type { Proposal } from './envelope.ts';
 
-/** Told when the bodies were certainly not appended, now or later. */
+/** Called if the bodies were not appended and never will be. */
 export type Rejected = () => void;
 
 type Waiting = Readonly<{ bodies: readonly Proposal[]; rejected: Rejected; asker: NodeId | null }>;
 
-/** Hands bodies to the core under a reference; called once a turn at most, outside of `add`. @param askers who wait for them */
+/**
+ * Proposes bodies to the core under `ref`. Called at most once per turn, never from within `add`.
+ * @param submitters the nodes waiting for these bodies
+ */
 export type Propose = (ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]) => void;
 
 export class Proposals {
   readonly #propose: Propose;
   #waiting: Waiting[] = [];
   readonly #proposed = new Map<number, readonly Waiting[]>();
-  /** What waits does so for what was proposed before. */
+  /** Whether the queue is waiting for the previous proposal to commit. */
   #held = false;
-  /** The last entry of that; null: it is committed, or nobody appended it. */
+  /** Last index of the previous proposal, or null if it was committed or rejected. */
   #uncommitted: Index | null = null;
   #ticks = 0;
-  /** When that was proposed, in ticks. */
+  /** Tick count at the previous proposal. */
   #since = 0;
-  /** It took longer than a tick the last time: what waits for slow disks would miss their next write, too. */
+  /** The last commit took longer than a tick. With slow disks, held bodies would also miss the next write. */
   #isSlow = false;
   #nextRef = 1;
 
@@ -33,31 +36,37 @@ export class Proposals {
     this.#propose = propose;
   }
 
-  /** Bodies that are held back. */
+  /** Number of queued bodies. */
   get waiting(): number {
     return this.#waiting.reduce((sum, { bodies }) => sum + bodies.length, 0);
   }
 
-  /** These are appended all or none. @param asker the workstation that waits for them; null: this one, or nobody */
+  /**
+   * Queues bodies to be appended atomically.
+   * @param submitter the peer waiting for them, if any
+   */
   add(bodies: readonly Proposal[], rejected: Rejected = () => undefined, asker: NodeId | null = null): void {
     this.#waiting.push({ bodies, rejected, asker });
     if (this.#waiting.length === 1) setImmediate(() => this.#look());
   }
 
-  /** To be called with every tick: what takes longer keeps nobody waiting. */
+  /** Call on every tick, so that a slow commit never holds the queue for longer. */
   release(): void {
     this.#ticks += 1;
     if (this.#held) this.#flush();
   }
 
-  /** The core appended them. @param last the last entry of them */
+  /**
+   * The core appended the proposal.
+   * @param last index of its last entry
+   */
   proposed(ref: number, last: Index): void {
     this.#proposed.delete(ref);
     this.#uncommitted = last;
     this.#since = this.#ticks;
   }
 
-  /** The entries up to there are on the disks of a majority. */
+  /** Entries up to `index` are committed. */
   committed(index: Index): void {
     if (this.#uncommitted === null || index < this.#uncommitted) return;
     this.#uncommitted = null;
@@ -65,12 +74,12 @@ export class Proposals {
     if (this.#held) this.#flush();
   }
 
-  /** Another leads, or this node anew: what was proposed before may never be committed. */
+  /** Stops waiting for the previous proposal, which may never commit after an election. */
   leaderChanged(): void {
     this.#uncommitted = null;
   }
 
-  /** The core refused them. */
+  /** The core rejected the proposal. */
   notProposed(ref: number): void {
     const batch = this.#proposed.get(ref) ?? [];
     this.#proposed.delete(ref);

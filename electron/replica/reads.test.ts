@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Reads } from './reads.ts';
 
-/** What became of a read so far. */
+/** Tracks the state of a read's promise. */
 function watch(read: Promise<void>): { now: () => Promise<string> } {
   let state = 'waits';
   read.then(
@@ -18,7 +18,7 @@ function watch(read: Promise<void>): { now: () => Promise<string> } {
 const why = () => 'no majority';
 
 describe('a linearizable read', () => {
-  it('is released when the index that it was told is applied, not before', async () => {
+  it("resolves only once its read index is applied", async () => {
     const reads = new Reads();
     const read = watch(reads.add(0));
     const ref = reads.due(0)!;
@@ -28,7 +28,7 @@ describe('a linearizable read', () => {
     expect(await read.now()).toBe('readable');
   });
 
-  it('that comes after a question was put is not answered by it', async () => {
+  it("does not use a read index requested before it started", async () => {
     const reads = new Reads();
     const first = watch(reads.add(0));
     const ref = reads.due(0)!;
@@ -41,19 +41,19 @@ describe('a linearizable read', () => {
     expect(await second.now()).toBe('readable');
   });
 
-  it('shares its question with those that wait already, and asks again a moment after a refusal', async () => {
+  it("shares a request with other waiting reads and retries after a rejection", async () => {
     const reads = new Reads();
     const both = [watch(reads.add(0)), watch(reads.add(0))];
     const ref = reads.due(0)!;
     expect(reads.due(0)).toBeNull();
     reads.notReadable(ref, 0);
     expect(reads.due(19)).toBeNull();
-    reads.readable(ref, 1, 1); // A late answer to a question that was given up.
+    reads.readable(ref, 1, 1); // A late reply to the abandoned request.
     reads.readable(reads.due(20)!, 1, 1);
     for (const read of both) expect(await read.now()).toBe('readable');
   });
 
-  it('is given up after 2 s, wherever it waits, and alone', async () => {
+  it("times out after 2 s at any stage without affecting newer reads", async () => {
     const reads = new Reads();
     const answered = watch(reads.add(0));
     reads.readable(reads.due(0)!, 9, 0);

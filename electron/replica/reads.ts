@@ -1,12 +1,12 @@
 /**
- * Linearizable reads (ReadIndex, dissertation §6.4): ask the leader for an index, wait until it is
- * applied here. Reads that wait at the same moment share one question.
+ * Linearizable reads (ReadIndex, dissertation §6.4): request an index from the leader and wait until it is
+ * applied locally. Concurrent reads share one request.
  */
 import type { Index } from '../raft/types.ts';
 import { NotApplied } from './errors.ts';
 
 const READ_MS = 2_000;
-/** A refused question is asked again after this time. */
+/** Delay before retrying a rejected request. */
 const AGAIN_MS = 20;
 
 type Waiter = {
@@ -16,26 +16,28 @@ type Waiter = {
 };
 
 export class Reads {
-  /** Not asked yet. */
+  /** Reads whose index has not been requested yet. */
   #fresh: Waiter[] = [];
-  /** Asked; by reference. */
+  /** Reads waiting for an index, by request reference. */
   readonly #asked = new Map<number, Waiter[]>();
-  /** Answered; to be released once that index is applied. */
+  /** Reads waiting for their index to be applied. */
   #answered: { index: Index; waiters: Waiter[] }[] = [];
   #nextRef = 1;
   #notBefore = 0;
 
-  /** Resolves once everything acknowledged before the call is applied here. @param now monotonic ms */
+  /**
+   * Resolves once every write acknowledged before the call is applied locally.
+   * @param now monotonic ms
+   */
   add(now: number): Promise<void> {
     return new Promise((resolve, reject) => this.#fresh.push({ since: now, resolve, reject }));
   }
 
-  /** Whether there is a question to put. */
   get isAsking(): boolean {
     return this.#fresh.length > 0;
   }
 
-  /** The reference of a question to ask now on behalf of all that wait, or null. */
+  /** Returns the reference of a new request that covers all unsent reads, or null if none is due. */
   due(now: number): number | null {
     if (this.#fresh.length === 0 || now < this.#notBefore) return null;
     const ref = this.#nextRef++;
@@ -44,7 +46,7 @@ export class Reads {
     return ref;
   }
 
-  /** The leader's answer. */
+  /** Handles the read index from the leader. */
   readable(ref: number, index: Index, applied: Index): void {
     const waiters = this.#asked.get(ref);
     if (waiters === undefined) return;
@@ -53,7 +55,7 @@ export class Reads {
     this.applied(applied);
   }
 
-  /** No answer: its readers ask again. */
+  /** Requeues the reads of a failed request. */
   notReadable(ref: number, now: number): void {
     const waiters = this.#asked.get(ref);
     if (waiters === undefined) return;
@@ -62,7 +64,7 @@ export class Reads {
     this.#notBefore = now + AGAIN_MS;
   }
 
-  /** Everything up to here is applied. */
+  /** Resolves reads waiting for `index` or lower. */
   applied(index: Index): void {
     if (this.#answered.length === 0) return;
     const ready = this.#answered.filter((group) => group.index <= index);
@@ -71,7 +73,7 @@ export class Reads {
     for (const { waiters } of ready) for (const { resolve } of waiters) resolve();
   }
 
-  /** Gives up what waited too long. */
+  /** Rejects reads that have timed out. */
   expire(now: number, reason: () => string): void {
     this.#giveUp((waiter) => now - waiter.since >= READ_MS, reason);
   }

@@ -1,7 +1,6 @@
 /**
- * The records of a snapshot: one line of JSON each, `[kind, value]`, the state's header first. They are
- * checked at the door: the file's checksum says that they are what some node wrote, not that this
- * version understands them.
+ * The snapshot format: one JSON line `[kind, value]` per record, header first. Records are validated on load,
+ * because the file's checksum does not prove that this version understands them.
  */
 import { z } from 'zod';
 import { SHAPES } from '../../shared/domain/entities.ts';
@@ -31,7 +30,7 @@ const rows = Object.fromEntries(
   TABLES.map((table) => [table, z.strictObject(SHAPES[table])]),
 ) as unknown as Record<TableName, z.ZodType<Entities[TableName]>>;
 
-/** Every refusal is a code with parameters; which there are, is the domain's to know. */
+/** A code with parameters. The domain layer defines the valid codes. */
 const refusal = z.strictObject({
   code: text,
   params: z.record(text, z.unknown()),
@@ -61,7 +60,7 @@ const session: z.ZodType<SessionRecord> = z.strictObject({
 });
 const key: z.ZodType<KeyRecord> = z.strictObject({ key: text, command: text, age: z.number(), answer });
 const header = z.strictObject({
-  /** Of the rules that the shop goes by, and so of the records below: they are strict, and what is unknown is refused. */
+  /** The shop's rules version, which also versions the records. Their schemas reject unknown fields. */
   v: z.int().positive().max(RULES_VERSION),
   index: whole,
   term: whole,
@@ -87,7 +86,7 @@ const segment = z.strictObject({
 });
 const archived = z.strictObject({ archive: z.enum(ARCHIVES), line: text });
 
-/** What there is once in a state. */
+/** The state's singleton values. */
 export type Header = z.output<typeof header>;
 
 export type StateRecord =
@@ -121,7 +120,7 @@ export function parseRecord(line: string): StateRecord {
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }
 
-/** All that a state holds beside its header. */
+/** The state apart from its header. */
 export type Contents = Readonly<{
   sessions: readonly SessionRecord[];
   keys: Iterable<KeyRecord>;
@@ -129,7 +128,7 @@ export type Contents = Readonly<{
   archives: readonly (readonly [ArchiveName, FrozenArchive])[];
 }>;
 
-/** The lines of a state, made as they are asked for. */
+/** Lazily serialises a state to snapshot lines. */
 export function* recordLines(
   head: Header,
   { sessions, keys, tables, archives }: Contents,
@@ -144,7 +143,9 @@ export function* recordLines(
   }
 }
 
-/** `archive` and `first` must come first: `recount.ts` recognises a segment by the start of its line. */
+/**
+ * `archive` and `first` must come first: `SnapshotVerifier` recognises a segment by the start of its line.
+ */
 function segmentLine(archive: ArchiveName, { first, count, ids, sha256, bytes }: Segment): string {
   return JSON.stringify(['segment', { archive, first, count, ids, sha256, bytes: bytes.toString('base64') }]);
 }
@@ -165,7 +166,7 @@ function pair(line: string): [string, unknown] {
 function checked<T>(schema: z.ZodType<T>, kind: string, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw new StateError(`a record of the kind "${kind}" is not as it should be`, { cause: parsed.error });
+  throw new StateError(`a record of the kind "${kind}" is invalid`, { cause: parsed.error });
 }
 
 function versionOf(value: unknown): number {

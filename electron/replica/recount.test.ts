@@ -44,10 +44,10 @@ describe('snapshot verification', () => {
   });
 });
 
-describe('a segment that was checked before', () => {
+describe("a previously verified segment", () => {
   const bodies = bodiesOf(Array.from({ length: 900 }, (_, n) => addPrinter(`model ${n}`)));
 
-  it('is known again, and still has to stand where it belongs', () => {
+  it("is recognised but must still be in order", () => {
     const lines = recordsOf(bodies);
     const known: KnownSegments = new Map();
     count(lines, known);
@@ -60,7 +60,7 @@ describe('a segment that was checked before', () => {
   });
 
   it.each(['written', 'loaded'])(
-    'is checked anew where a single letter of it is another than was %s',
+    "is verified again if one character differs from what was %s",
     (how) => {
       const lines = recordsOf(bodies);
       const known: KnownSegments = new Map();

@@ -1,6 +1,6 @@
 /**
- * What the records of a snapshot amount to, read as whoever loads it will read them, but without becoming a state: a
- * snapshot is checked while it is written, in the room of one record at a time.
+ * Verifies a snapshot while it is written. Parses the records as a loader would and recomputes the digest,
+ * holding only one record in memory at a time.
  */
 import { crc32 } from 'node:zlib';
 import { canonical } from '../../shared/domain/canonical.ts';
@@ -14,23 +14,23 @@ import { rowItem } from './row-digest.ts';
 import { assertWhole, segmentItem } from './segments.ts';
 import { sessionItems } from './sessions.ts';
 
-/** A full segment that was found to hold what it says. `item`: its hash in the digest. */
+/** A verified segment. `item` is its hash in the digest. */
 type Segment = Readonly<{ archive: ArchiveName; first: number; count: number; item: string }>;
 /**
- * Those that need not be unpacked, by `nameOf` their line: a segment never changes, and every snapshot holds nearly the same as
- * the one before. Null: it came in a snapshot, with which it was checked.
+ * Segments that need no decompression, by `segmentKey`. Segments are immutable, so successive snapshots share
+ * most of them. Null marks a segment loaded from a snapshot, which its writer verified.
  */
 export type KnownSegments = Map<string, Segment | null>;
 
 const PLACE = /^\["segment",\{"archive":"(\w+)","first":(\d+),/;
 
-/** Where a segment stands, and a checksum of its line against faults of memory. Null: the line is of something else. */
+/** A segment's position plus a checksum of its line, to catch memory corruption. Null for other records. */
 function nameOf(line: string): string | null {
   const place = PLACE.exec(line);
   return place && `${place[1]} ${place[2]} ${crc32(line)}`;
 }
 
-/** To be told each line of a snapshot that is loaded: else the next one that is written unpacks the whole history. */
+/** Call for each line of a loaded snapshot, or the next verification decompresses the whole history. */
 export function noteLoaded(known: KnownSegments, line: string): void {
   const name = nameOf(line);
   if (name !== null && !known.has(name)) known.set(name, null);
@@ -39,13 +39,13 @@ export function noteLoaded(known: KnownSegments, line: string): void {
 export class Recount {
   readonly #known: KnownSegments;
   readonly #sum = new HashSum();
-  /** How many records each archive has so far. */
+  /** Number of records seen per archive. */
   readonly #filed = { jobs: 0, prints: 0, activity: 0 };
-  /** Archives of which records came that are in no full segment. */
+  /** Archives for which unsealed records have been seen. */
   readonly #open = new Set<ArchiveName>();
   #header: Header | null = null;
 
-  /** @param known from the counts before; takes in what this one finds */
+  /** @param known cache shared between verifications; this one adds to it */
   constructor(known: KnownSegments) {
     this.#known = known;
   }
@@ -66,7 +66,7 @@ export class Recount {
       case 'key':
         return this.#count(keyItem(record.value));
       case 'row':
-        // A snapshot holds no row that was taken away.
+        // Snapshots contain no deleted rows.
         if (record.change.entity !== null) this.#count(rowItem(record.change.table, record.change.entity));
         return;
       case 'segment': {
@@ -103,7 +103,7 @@ export class Recount {
     this.#sum.add(hashOf(item));
   }
 
-  /** @throws StateError unless the records are all that the header says */
+  /** @throws StateError if the records do not match the header's digest */
   assertWhole(): void {
     if (this.#header !== null && this.#header.digest === this.#sum.toString()) return;
     throw new StateError(
@@ -112,7 +112,7 @@ export class Recount {
   }
 }
 
-/** What there is once in a state, as the digest counts it: `Machine` adds the same bit by bit. */
+/** Digest text of the singleton values. Must match what `StateMachine` adds. */
 function headerItems({ v, founding, roster }: Header): readonly string[] {
   return [
     canonical(['version', v]),

@@ -10,7 +10,7 @@ const KEY = { key: 'key-0001' };
 const done = (id: string) => ({ ok: true, id });
 
 describe('a write', () => {
-  it('on a follower is forwarded and answered with what apply returned, a refusal too', async () => {
+  it("is forwarded by a follower and returns the result or refusal", async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -21,7 +21,7 @@ describe('a write', () => {
     expect(refused).toMatchObject({ ok: false, refusal: { code: 'notFound' } });
   });
 
-  it('that was acknowledged anywhere is seen behind a barrier everywhere', async () => {
+  it("is visible on every node after a read barrier", async () => {
     const shop = await openShop();
     await shop.ready();
     for (const [n, writer] of ['a', 'b', 'c', 'a'].entries()) {
@@ -34,11 +34,11 @@ describe('a write', () => {
     }
   });
 
-  it('is applied once and answered when its leader is lost in mid-write', async () => {
+  it("is applied once and completes if the leader fails mid-write", async () => {
     const shop = await openShop();
     const first = await shop.ready();
     const [follower] = shop.followers();
-    // The leader has it and nobody else does; or everybody does, and the leader's word of it is lost.
+    // Either only the leader has the entry, or all nodes do and the commit notice is lost.
     for (const lost of ['append', 'heartbeat'] as const) {
       const leader = shop.leader() ?? first;
       const writer = shop.followers()[0] ?? follower!;
@@ -56,7 +56,7 @@ describe('a write', () => {
     }
   });
 
-  it('is applied once when its forwarding is lost, and when the lost one comes late', async () => {
+  it("is applied once if the forwarded message is lost or delayed", async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -75,7 +75,7 @@ describe('a write', () => {
     }
   });
 
-  it('repeated under its key on another workstation gets the first answer, another change is refused', async () => {
+  it("returns the original result when retried elsewhere with its key, and rejects key reuse", async () => {
     const shop = await openShop();
     await shop.ready();
     const first = await shop.settled(shop.node('a').running.submit(addPrinter('MK4'), KEY));
@@ -85,7 +85,7 @@ describe('a write', () => {
     expect(shop.node('c').running.shop.printers.size).toBe(1);
   });
 
-  it('without a majority is certainly not applied after 2 s, and says how many are missing', async () => {
+  it("fails as not applied after 2 s without a quorum and reports the reachable voters", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     for (const id of shop.followers()) await shop.stop(id);
@@ -105,7 +105,7 @@ describe('a write', () => {
     expect(shop.node(leader).printers('MK4')).toBe(0);
   });
 
-  it('that a leader may have taken has an unknown outcome after 5 s', async () => {
+  it("has an unknown outcome after 5 s if a leader may have received it", async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -118,7 +118,7 @@ describe('a write', () => {
     expect(shop.now - from).toBeLessThanOrEqual(5_050);
   });
 
-  it('beyond a window under way is refused at once, and the window itself is answered', async () => {
+  it("is rejected immediately when the window is full, while earlier writes complete", async () => {
     const shop = await openShop();
     await shop.ready();
     const { running } = shop.node(shop.followers()[0]!);
@@ -131,12 +131,12 @@ describe('a write', () => {
 });
 
 describe('a node', () => {
-  it('that starts again in mid-way has a session of its own, and everything', async () => {
+  it("opens a new session and catches up after a restart mid-write", async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower, other] = shop.followers();
     await shop.settled(shop.node(follower!).running.submit(addPrinter('before')));
-    // Under way when it ends; a copy of it arrives when the node is back.
+    // In flight at shutdown, and delivered after the restart.
     const end = shop.meddle((_from, _to, message) => (message.type === 'forward' ? { later: 300 } : 'pass'));
     const cutOff = shop.node(follower!).running.submit(addPrinter('meanwhile'));
     const fate = shop.settled(cutOff);
@@ -155,7 +155,7 @@ describe('a node', () => {
     }
   });
 
-  it('whose session was ended goes on in another, and does not know what became of what was under way', async () => {
+  it("opens a new session if its session ends, and reports in-flight writes as unknown", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [follower] = shop.followers();
@@ -173,7 +173,7 @@ describe('a node', () => {
     ]);
   });
 
-  it('takes snapshots and drops the log, and one that was away becomes a snapshot', async () => {
+  it("compacts its log and sends a snapshot to a follower that was offline", async () => {
     const shop = await openShop({ snapshotEntries: 400 });
     const leader = await shop.ready();
     const [away, other] = shop.followers();
@@ -196,14 +196,14 @@ describe('a node', () => {
     await shop.settled(shop.node(leader).running.barrier());
     const digests = ['a', 'b', 'c'].map((id) => shop.node(id).running.status().digest);
     expect(new Set(digests).size).toBe(1);
-    // And from its own disk: what it received, and the log behind it.
+    // It also restarts from the received snapshot and the log that follows it.
     await shop.stop(away!);
     await shop.start(away!);
     await shop.ready();
     expect(shop.node(away!).running.status().digest).toBe(shop.node(leader).running.status().digest);
   });
 
-  it('whose snapshot has gone bad takes another for who needs it', async () => {
+  it("replaces a corrupt snapshot when a follower needs it", async () => {
     const shop = await openShop({ snapshotEntries: 100, keepBehindSnapshot: 10 });
     const { running, storage } = shop.node(await shop.ready());
     const [away] = shop.followers();
@@ -219,8 +219,8 @@ describe('a node', () => {
     expect(shop.node(away!).running.status().digest).toBe(running.status().digest);
   });
 
-  describe('that has too much to apply', () => {
-    /** One of three that does not get to applying what comes in, and the leader, with which it writes. */
+  describe("with a large apply backlog", () => {
+    /** Starts three nodes and blocks one follower from applying entries. */
     async function slowOne() {
       const shop = await openShop({ snapshotEntries: 20, unappliedBytes: 10_000 });
       const leader = await shop.ready();
@@ -241,12 +241,12 @@ describe('a node', () => {
       return { shop, leader, slow: slow!, other: other!, write, goOn, lastOf };
     }
 
-    it('is sent no more than it may hold while the others are enough, and catches up', async () => {
+    it("is throttled while the others form a quorum, and catches up", async () => {
       const { shop, leader, slow, write, goOn, lastOf } = await slowOne();
       const before = lastOf(slow);
       await write(200);
       expect(lastOf(leader) - before).toBeGreaterThanOrEqual(200);
-      // What it may hold, and what came before it could say so.
+      // Its backlog limit, plus entries sent before it could signal backpressure.
       expect(lastOf(slow) - before).toBeLessThan(60);
       expect(shop.leader()).toBe(leader);
       goOn();
@@ -254,7 +254,7 @@ describe('a node', () => {
       expect(shop.node(slow).running.status().digest).toBe(shop.node(leader).running.status().digest);
     });
 
-    it('still counts where nobody else is there, and then no more is taken than it may hold', async () => {
+    it("still completes a quorum, which then accepts writes only up to its backlog limit", async () => {
       const { shop, leader, slow, other, goOn, lastOf } = await slowOne();
       await shop.stop(other);
       const write = () => shop.settled(shop.node(leader).running.submit(addPrinter('x'.repeat(80))));
@@ -271,24 +271,24 @@ describe('a node', () => {
     });
   });
 
-  it('tells the others that its disk has forgotten something, until it has it back', async () => {
+  it("reports a damaged log to its peers until it is repaired", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [one] = shop.followers();
     const told = (at: string) => shop.node(at).running.status().peers.get(one!)?.damaged;
-    await shop.until('it says that it is well', () => told(leader) === false);
+    await shop.until('the log is reported intact', () => told(leader) === false);
     await shop.stop(one!);
     shop.node(one!).storage.damaged = true;
     await shop.start(one!);
-    await shop.until('it says that it is not', () => told(leader) === true);
-    // Only a leader that is elected after the damage can say what was lost (`raft/damage.ts`).
+    await shop.until('the log is reported damaged', () => told(leader) === true);
+    // Only a leader elected after the damage can determine what was lost.
     await shop.stop(leader);
     await shop.start(leader);
     await shop.ready();
-    await shop.until('it is again', () => told(shop.leader()!) === false);
+    await shop.until('the log is repaired', () => told(shop.leader()!) === false);
   });
 
-  it('answers everything that waits when it stops, and takes nothing more', async () => {
+  it("rejects pending and new requests when stopped", async () => {
     const shop = await openShop();
     await shop.ready();
     const [follower] = shop.followers();
@@ -309,7 +309,7 @@ describe('a node', () => {
     expect(shop.node(follower!).storage.closed).toBe(1);
   });
 
-  it('whose disk fails says why, and takes no part any more; the others go on without it', async () => {
+  it("reports a disk failure and stops while the others continue", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const failure = new Error('the disk is gone');
@@ -323,7 +323,7 @@ describe('a node', () => {
     await shop.until('another leader', () =>
       others.some((id) => shop.node(id).running.status().core.role === 'leader'),
     );
-    // Its links closed at once: nobody had to wait for a timeout.
+    // Its connections closed immediately, so no election timeout was needed.
     expect(shop.now - from).toBeLessThan(500);
     expect(await shop.settled(shop.node(others[0]!).running.submit(addPrinter('MINI')))).toMatchObject({
       ok: true,
@@ -332,7 +332,7 @@ describe('a node', () => {
     expect(shop.node(leader).storage.closed).toBe(1);
   });
 
-  it('whose disk takes 4 s for each write counts as hanging all along, and not between two writes as well', async () => {
+  it("stays marked as stalled between writes that each take 4 s", async () => {
     const shop = await openShop();
     const leader = shop.node(await shop.ready());
     const slow = shop.node(shop.followers()[0]!);
@@ -350,7 +350,7 @@ describe('a node', () => {
     expect(hangs).toEqual(Array(8).fill(true));
   });
 
-  it('whose disk takes 2 s for each write is slow and no more, though a change may wait for two of them', async () => {
+  it("is not marked as stalled by 2 s writes, even if a command waits for two", async () => {
     const shop = await openShop({}, ['a']);
     const { storage, running } = shop.node(await shop.ready());
     storage.writing = () => new Promise((resolve) => setTimeout(resolve, 2_000));
@@ -366,7 +366,7 @@ describe('a node', () => {
     expect(hangs).not.toContain(true);
   });
 
-  it('drops what breaks the protocol, counts it by reason, and goes on', async () => {
+  it("drops protocol violations, counts them by reason and continues", async () => {
     const shop = await openShop();
     const leader = await shop.ready();
     const [liar] = shop.followers();
@@ -378,7 +378,7 @@ describe('a node', () => {
     expect(shop.leader()).toBe(leader);
   });
 
-  it('stops in front of a newer entry and applies nothing of it', async () => {
+  it("stops before an entry from a newer version", async () => {
     const shop = await openShop();
     await shop.ready();
     const [old] = shop.followers();

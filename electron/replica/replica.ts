@@ -1,19 +1,13 @@
 /**
- * The heart: drives the consensus core. Turns what happens (a tick, a frame, an fsync, a user's
- * command) into inputs, and carries out the effects. `parts.ts` puts the parts together, each with one concern:
- *
- * - `driver.ts` steps the core, one input at a time, and hands out its effects in order, which
- *   `parts.ts` takes to the parts below; `ticks.ts` says when its time passes;
- * - `disk-queue.ts` makes them durable, many in one fsync, and `known-commit.ts` the commit index in a pause; `snapshot-chunks.ts` moves snapshots' bytes;
- * - `local-state.ts` applies what is committed to the state machine (`machine.ts`) and takes snapshots;
- * - `outbox.ts` brings this node's writes and reads to whoever leads and answers them;
- * - `witness.ts` has a lone voter wait for a second disk;
- * - `proposals.ts` gathers what this node, as leader, is to append; `stamps.ts` says when it was;
- * - `comparison.ts` compares what this replica holds with what the others do;
- * - `status-exchange.ts` tells the others how this node is, and hears how they are; `own-lag.ts` tells by that whether it is behind;
- * - `leadership.ts` and `status.ts` know who leads and how the node is.
- *
- * One of them failing stops the node: it answers what waits, leaves the others, and says why.
+ * Drives the Raft core: turns ticks, messages, fsyncs and commands into inputs, and handles the resulting
+ * effects. `components.ts` wires these together:
+ * - `driver.ts` steps the core and `ticker.ts` advances its clock.
+ * - `disk-queue.ts` and `commit-index-writer.ts` persist the log and the commit index.
+ * - `state-machine/` applies committed entries.
+ * - `snapshots/` writes, loads and transfers snapshots.
+ * - `requests/` routes writes and reads to the leader and batches its proposals.
+ * - `status/` tracks the leader, peers, lag and divergence.
+ * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
 import type { Answer } from '../../shared/domain/answers.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
@@ -46,14 +40,14 @@ import type { By } from './submissions.ts';
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 export type { PeerStatus, ReplicaStatus } from './status.ts';
 
-/** The voters and learners that are to be, in place of the configuration with that index. */
+/** The voters and learners to replace the configuration at index `basedOn`. */
 export type Reconfiguration = Readonly<{
   basedOn: Index;
   voters: readonly NodeId[];
   learners: readonly NodeId[];
 }>;
 
-/** The reference of what nobody waits for; proposals count theirs from 1. */
+/** Reference for inputs whose result is ignored. Proposal references start at 1. */
 const NO_REF = 0;
 
 export class Replica {
@@ -64,9 +58,9 @@ export class Replica {
   readonly #parts: Parts;
   readonly #stamps: Stamps;
   readonly #leadership: Leadership;
-  /** How often a message or a snapshot was dropped, by reason. */
+  /** Dropped messages and snapshots, by reason. */
   readonly #dropped = new Map<string, number>();
-  /** Ms since `#beat`. */
+  /** Time in ms since `#runPeriodicTasks`. */
   #sinceBeat = 0;
   #halted = false;
   #stopping: Promise<void> | null = null;
@@ -89,7 +83,7 @@ export class Replica {
     });
   }
 
-  /** Starts taking part; resolves with the links' address once they listen. */
+  /** Starts the replica. Resolves with the transport's address once it is listening. */
   async start(): Promise<Address> {
     const { links, restored, on } = this.#options;
     if (restored.snapshot !== null) this.#parts.state.restore(restored.snapshot);
@@ -115,7 +109,7 @@ export class Replica {
     return address;
   }
 
-  /** Stops taking part: answers what waits, finishes the write under way, closes links and storage. */
+  /** Rejects pending requests, finishes the current disk write, and closes transport and storage. */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     return this.#stopping;
@@ -124,31 +118,31 @@ export class Replica {
   get shop(): LiveState {
     return this.#parts.state.machine.shop;
   }
-  /** Who belongs to the shop, as applied here. */
+  /** The locally applied roster. */
   get roster(): Roster {
     return this.#parts.state.machine.roster;
   }
-  /** The log's age as applied here, ms: what things expire by. */
+  /** The locally applied log age in ms, used for expiry. */
   get age(): number {
     return this.#parts.state.machine.age;
   }
-  /** The version of the rules that the shop goes by. */
+  /** The shop's active rules version. */
   get rules(): number {
     return this.#parts.state.machine.version;
   }
-  /** The newest rules that each peer's program knows, as far as it ever said so. */
+  /** The highest rules version that each peer has reported it supports. */
   get knownRules(): ReadonlyMap<NodeId, number> {
     return this.#parts.exchange.knownRules;
   }
-  /** What each connected peer last said of itself. */
+  /** The last status of each connected peer. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
     return this.#parts.exchange.peers;
   }
-  /** The peers that are connected and help changes to be made. */
+  /** Connected peers that are neither forked nor stalled. */
   get helpers(): ReadonlySet<NodeId> {
     return this.#parts.exchange.helpers();
   }
-  /** A look into the core alone, which costs less than `status`. */
+  /** The Raft core's state. Cheaper than `status`. */
   get core(): CoreView {
     return this.#parts.driver.view();
   }
@@ -165,47 +159,49 @@ export class Replica {
     return this.#parts.outbox.submit(command, by);
   }
 
-  /** What was answered to changes of the records under keys that begin so, as applied here, by the rest of the key. */
+  /**
+   * Locally applied results for idempotency keys that start with `prefix`, indexed by the rest of the key.
+   */
   answers(prefix: string): ReadonlyMap<string, Answer> {
-    // Changes of who belongs have no keys.
+    // Roster commands have no idempotency keys.
     return this.#parts.state.machine.answers(prefix) as ReadonlyMap<string, Answer>;
   }
 
-  /** Resolves once everything acknowledged before the call is applied here. Rejects with NotApplied. */
+  /** Resolves once every write acknowledged before the call is applied locally. Rejects with NotApplied. */
   barrier(): Promise<void> {
     if (this.#parts.comparison.forked) return Promise.reject(new NotApplied(FORKED));
     return this.#halted ? Promise.reject(stopping()) : this.#parts.outbox.barrier();
   }
 
-  /** Tells a peer something beside Raft; lost where it is not connected. */
+  /** Sends a control message. It is dropped if the peer is not connected. */
   tell(to: NodeId, aside: Aside): void {
     this.#options.links.send(to, { type: 'aside', aside });
   }
 
-  // ---- who takes part: for whoever decides that; what cannot be done now is simply not done
+  // ---- Cluster control: requests that cannot be met now are ignored
 
-  /** Asks for another configuration; nothing happens unless this node leads and none is on its way. */
+  /** Proposes a configuration change. Ignored unless this node leads and no change is in progress. */
   reconfigure({ basedOn, voters, learners }: Reconfiguration): void {
     this.#parts.driver.input({ type: 'reconfigure', ref: NO_REF, basedOn, voters, learners, data: '' });
   }
 
-  /** From here on the shop goes by newer rules; nothing happens unless this node leads. */
+  /** Upgrades the shop's rules version. Ignored unless this node leads. */
   raise(to: number): void {
     const { role } = this.#parts.driver.view();
     if (role === 'leader' && to > this.rules) this.#parts.proposals.add([{ type: 'raise', to }]);
   }
 
-  /** Hands the lead over to that voter, if this node has it (dissertation §3.10). */
+  /** Transfers leadership to a voter if this node leads (dissertation §3.10). */
   handOver(to: NodeId): void {
     this.#parts.driver.input({ type: 'transfer', to });
   }
 
-  /** This computer is about to sleep: whoever stays should not have to wait for a leader that is gone. */
+  /** Call before system sleep, so that peers need not wait for an election timeout. */
   stepDown(): void {
     this.#parts.driver.input({ type: 'stepDown' });
   }
 
-  /** This computer was away: it listens for a whole election timeout before it asks for anything. */
+  /** Call after system sleep: waits a full election timeout before campaigning. */
   listen(): void {
     this.#parts.driver.input({ type: 'listen' });
   }
@@ -220,7 +216,7 @@ export class Replica {
       applied: machine.index,
       lag: this.#parts.lag.entries,
       behindMs: this.#parts.lag.farMs,
-      // Costs something, and few who ask how the node is look at it.
+      // Lazy, because it is expensive and rarely read.
       get digest() {
         return machine.digest;
       },
@@ -244,13 +240,13 @@ export class Replica {
     };
   }
 
-  // ---- what happens
+  // ---- Event handling
 
   #tick(ticks: number): void {
     this.#parts.disk.pass(ticks * this.#timing.tick);
     this.#sinceBeat += ticks * this.#timing.tick;
     if (this.#sinceBeat >= this.#timing.status) {
-      // Ticks that come together may be more than were wanted.
+      // Coalesced ticks may overshoot the interval.
       this.#sinceBeat %= this.#timing.status;
       this.#beat();
     }
@@ -281,7 +277,7 @@ export class Replica {
           from,
         );
       case 'forward':
-        // As the one that would append it, whatever the sender knows.
+        // The leader checks too, because the sender may not know of the split yet.
         if (this.#parts.comparison.split) return links.send(from, refusalOf(message));
         return this.#parts.proposals.add(
           message.writes.map((write) => runOf(message.session, write)),
@@ -302,7 +298,7 @@ export class Replica {
   }
 
   #propose(ref: number, bodies: readonly Proposal[], askers: readonly NodeId[]): void {
-    // The core takes nothing while this node is behind; putting it into words would keep it behind for longer.
+    // The core rejects proposals under backpressure, so do not waste time encoding them.
     if (this.#parts.state.isBehind) return this.#parts.proposals.notProposed(ref);
     const { machine } = this.#parts.state;
     const { at, age } = this.#stamps.next(machine.age);
@@ -313,10 +309,10 @@ export class Replica {
     this.#parts.driver.input({ type: 'propose', ref, payloads, askers });
   }
 
-  /** What is done every `timing.status`. */
+  /** Runs every `timing.status` ms. */
   #beat(): void {
     const { id, on } = this.#options;
-    // Time counts in a shop where nothing is written, too.
+    // The log age must advance even without writes.
     if (this.#leadership.leader === id) this.#stamps.pass(this.#parts.state.machine.age);
     this.#parts.knownCommit.beat();
     this.#parts.exchange.beat();
@@ -324,7 +320,7 @@ export class Replica {
     on.beat();
   }
 
-  // ---- who leads
+  // ---- Leadership
 
   #leads(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;
@@ -353,9 +349,9 @@ export class Replica {
     return isMajority(this.#reach()) ? leader : null;
   }
 
-  // ---- the end
+  // ---- Shutdown
 
-  /** Nothing goes in any more, and everything that waits is answered. */
+  /** Stops all input and rejects pending requests. */
   #halt(): void {
     this.#halted = true;
     this.#parts.ticks.stop();
@@ -373,7 +369,7 @@ export class Replica {
     await storage.close();
   }
 
-  /** The others are left at once: to them a leader that fails is one that is gone. */
+  /** Disconnects immediately, so that peers replace a failed leader without delay. */
   #fail(cause: unknown): void {
     if (this.#halted) return;
     this.#halt();

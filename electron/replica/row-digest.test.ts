@@ -5,7 +5,7 @@ import { ShopTables } from '../../shared/domain/tables.ts';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { RowDigest } from './row-digest.ts';
 
-it('holds exactly the rows that are there, however few of them it keeps', () => {
+it("matches the current rows for any cache size", () => {
   const change = fc.record({ id: fc.constantFrom(...'abcdefghij'.split('')), next: fc.option(fc.nat()) });
   fc.assert(
     fc.property(

@@ -1,11 +1,11 @@
-/** Takes rows into the digest and out of it. */
+/** Keeps the digest in step with table rows. */
 import { canonical } from '../../shared/domain/canonical.ts';
 import type { Change, Entities, Shop, TableName } from '../../shared/domain/model.ts';
 import { type Digest, hashOf, type Item, WAITING } from './digest.ts';
 
 /**
- * Of each table at least so many of the rows that were changed last are kept as they went into the digest. Any other is hashed
- * anew to take it out, which is right only for one that was counted: so no fewer are kept than may wait there.
+ * Minimum number of recently changed rows cached per table. An uncached row is rehashed to subtract it, which
+ * is only correct if it has been added to the sum, so this must be at least `MAX_PENDING_ITEMS`.
  */
 const KEPT = 8 * WAITING;
 
@@ -24,7 +24,10 @@ class Row implements Item {
   }
 }
 
-/** By id. `older` goes as a whole once `newer` is full: no map grows so large that growing holds the event loop. */
+/**
+ * Two generations by id. `older` is dropped when `newer` is full, so no map gets large enough for a resize to
+ * block the event loop.
+ */
 type Kept = { newer: Map<string, Row>; older: Map<string, Row> };
 
 export class RowDigest {
@@ -33,14 +36,14 @@ export class RowDigest {
   readonly #most: number;
   readonly #kept: Partial<Record<TableName, Kept>> = {};
 
-  /** @param shop whose rows the digest holds @param kept see `KEPT` */
+  /** @param shop the tables that the digest covers */
   constructor(digest: Digest, shop: Shop, kept = KEPT) {
     this.#digest = digest;
     this.#shop = shop;
     this.#most = kept;
   }
 
-  /** To be called before the shop has the change, and after it has the one before to the same row. */
+  /** Call before applying the change to the tables, and after any earlier change to the same row. */
   take({ table, id, entity }: Change): void {
     const kept = (this.#kept[table] ??= { newer: new Map<string, Row>(), older: new Map<string, Row>() });
     this.#remove(table, id, kept.newer.get(id) ?? kept.older.get(id));
@@ -59,7 +62,7 @@ export class RowDigest {
   }
 }
 
-/** A row as the digest counts it. */
+/** Digest text of a row. */
 export function rowItem<T extends TableName>(table: T, entity: Entities[T]): string {
   return canonical([table, entity]);
 }

@@ -5,8 +5,8 @@ import { EXPIRY_AGE, MAX_SESSIONS, type Outcome, sessionItems, Sessions, WINDOW 
 
 const done = (id: string): Outcome => ({ kind: 'answered', answer: { ok: true, id } });
 
-describe('a session in the state machine', () => {
-  it('applies a retried command once and gives the first answer again (edge case 34)', () => {
+describe("Sessions", () => {
+  it("applies a retried command once and returns the original result", () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     let applied = 0;
@@ -14,7 +14,7 @@ describe('a session in the state machine', () => {
     expect([run(), run(), run()]).toEqual([done('run 1'), done('run 1'), done('run 1')]);
   });
 
-  it('takes command 7 before command 5, and both once (edge case 34)', () => {
+  it("applies out-of-order commands once each", () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     expect(sessions.once('a:1', 7, 5, 0, () => done('seven'))).toEqual(done('seven'));
@@ -22,7 +22,7 @@ describe('a session in the state machine', () => {
     expect(sessions.once('a:1', 7, 5, 0, () => done('again'))).toEqual(done('seven'));
   });
 
-  it('does not apply what lies below the window or in an unknown session', () => {
+  it("skips a command below the window or in an unknown session", () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     sessions.once('a:1', 9, 9, 0, () => done('nine'));
@@ -33,7 +33,7 @@ describe('a session in the state machine', () => {
     expect(sessions.once('b:1', 1, 1, 0, never)).toEqual({ kind: 'unknown' });
   });
 
-  it('keeps at most a window of answers', () => {
+  it("keeps at most one window of results", () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     for (let seq = 1; seq <= WINDOW + 10; seq++) sessions.once('a:1', seq, 1, 0, () => done('x'));
@@ -41,7 +41,7 @@ describe('a session in the state machine', () => {
     expect(sessions.once('a:1', 10, 1, 0, () => done('late'))).toEqual({ kind: 'unknown' });
   });
 
-  it('ends the sessions of a node that started anew, and those unused for a day (edge case 34)', () => {
+  it("ends the earlier sessions of a restarted node, and those unused for a day", () => {
     const sessions = new Sessions(new Digest());
     sessions.open('a:1', 'a', 0);
     sessions.open('b:1', 'b', 0);
@@ -59,7 +59,7 @@ describe('a session in the state machine', () => {
     expect(sessions.has('5:1')).toBe(true);
   });
 
-  it('keeps the digest of exactly what its records say, whatever happens', () => {
+  it("keeps the digest in step with its records", () => {
     const step = fc.record({
       open: fc.boolean(),
       node: fc.constantFrom('a', 'b'),

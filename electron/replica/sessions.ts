@@ -1,24 +1,27 @@
 /**
- * Client sessions inside the state machine (Raft §8, dissertation §6.3): a command that arrives
- * twice is applied once and gets the first answer. Commands of one session may arrive out of order
- * across a change of leader, so a window of answers is kept, not just the last sequence number.
+ * Replicated client sessions (Raft §8, dissertation §6.3). A duplicate command is applied once and gets the
+ * original result. A leader change can reorder a session's commands, so a window of results is kept rather
+ * than only the last sequence number.
  */
 import { type Item, itemOf, type Items } from './digest.ts';
 import type { LogAnswer } from './envelope.ts';
 
-/** What became of a command: answered, refused for its key, or not applied with its fate unknown. */
+/**
+ * A command's result, a reused idempotency key, or `unknown` if this copy was skipped and no earlier result
+ * is stored.
+ */
 export type Outcome =
   | Readonly<{ kind: 'answered'; answer: LogAnswer }>
   | Readonly<{ kind: 'keyReused' }>
   | Readonly<{ kind: 'unknown' }>;
 
-/** Answers kept per session at most. */
+/** Maximum number of results kept per session. */
 export const WINDOW = 1_024;
-/** Sessions kept at most; the least recently used goes first. */
+/** Maximum number of sessions. The least recently used is evicted first. */
 export const MAX_SESSIONS = 256;
-/** Sessions and keys unused for this much log age end (24 h). */
+/** Log age after which keys and unused sessions expire (24 h). */
 export const EXPIRY_AGE = 24 * 3_600_000;
-/** Use is noted with this coarseness, so that it costs nothing per command. */
+/** Last use is recorded coarsely, to avoid an update per command. */
 const USE_STEP = 60_000;
 
 export type SessionRecord = Readonly<{
@@ -35,7 +38,7 @@ const header = (id: string, node: string, low: number, usedAge: number) =>
   JSON.stringify(['session', id, node, low, usedAge]);
 const item = (id: string, seq: number, outcome: Outcome) => JSON.stringify(['answer', id, seq, outcome]);
 
-/** A session with its answers as the digest counts them. */
+/** Digest texts of a session and its results. */
 export function* sessionItems(record: SessionRecord): Generator<string> {
   yield header(record.id, record.node, record.low, record.usedAge);
   for (const [seq, outcome] of record.answers) yield item(record.id, seq, outcome);
@@ -70,12 +73,12 @@ export class Sessions {
     return this.#sessions.has(id);
   }
 
-  /** The node whose session it is. */
+  /** The node that owns the session. */
   nodeOf(id: string): string | null {
     return this.#sessions.get(id)?.node ?? null;
   }
 
-  /** Opens a session; ends earlier ones of the same node and those out of use. Opening it again changes nothing. */
+  /** Opens a session, ending the node's earlier sessions and any expired ones. Idempotent. */
   open(id: string, node: string, age: number): void {
     if (this.#sessions.has(id)) return;
     for (const [other, session] of this.#sessions) {
@@ -87,8 +90,8 @@ export class Sessions {
   }
 
   /**
-   * Runs `apply` unless this session had that sequence number before. The first outcome is kept and
-   * given again; in an unknown session or below its window: `unknown`, and nothing is applied.
+   * Runs `apply` once per sequence number and returns the stored outcome for duplicates. Returns `unknown`
+   * without applying if the session is unknown or `seq` is below its window.
    */
   once(id: string, seq: number, low: number, age: number, apply: () => Outcome): Outcome {
     const session = this.#sessions.get(id);
@@ -113,7 +116,7 @@ export class Sessions {
     }));
   }
 
-  /** Puts back a record of a snapshot. */
+  /** Restores a session from a snapshot. */
   restore({ id, node, low, usedAge, answers }: SessionRecord): void {
     const item = this.#header(id, node, low, usedAge);
     const session: Session = { node, low, usedAge, item, answers: new Map() };
@@ -143,7 +146,7 @@ export class Sessions {
     session.item = this.#header(id, session.node, low, used);
   }
 
-  /** Drops the answers below `low`, at the cost of the smaller of the two: the step, or what is kept. */
+  /** Drops results below `low`, iterating over the gap or the stored results, whichever is smaller. */
   #forget(session: Session, low: number): void {
     const drop = (seq: number) => {
       const kept = session.answers.get(seq);

@@ -1,4 +1,4 @@
-/** A follower that needs a snapshot behind a slow line, while the others go on. */
+/** A follower receives a snapshot over a slow connection while writes continue. */
 import { expect, it } from 'vitest';
 import { encodeFrame } from '../links/frames.ts';
 import type { MessageOf } from '../raft/types.ts';
@@ -8,7 +8,7 @@ import { addPrinter } from './testing/workplace.ts';
 
 const SNAPSHOT_ENTRIES = 20;
 
-/** Resolves once the first chunk is on its way. */
+/** Resolves once the first chunk has been sent. */
 async function backBehind(bytesPerSecond: number, missed: number, timing: Partial<Timing> = {}) {
   const shop = await openShop({ snapshotEntries: SNAPSHOT_ENTRIES, keepBehindSnapshot: 0, ...timing });
   const leader = shop.node(await shop.ready());
@@ -41,7 +41,7 @@ async function backBehind(bytesPerSecond: number, missed: number, timing: Partia
   };
 }
 
-it('catches up by one snapshot while writes never pause, though that takes longer than until the next is due', async () => {
+it("catches up with one snapshot under constant writes, even if the transfer outlasts the snapshot interval", async () => {
   const { write, lag, snapshotsSent, uncovered } = await backBehind(30_000, 200);
   await write(400, 30);
   expect(lag()).toBeLessThan(5);
@@ -49,7 +49,7 @@ it('catches up by one snapshot while writes never pause, though that takes longe
   expect(uncovered()).toBeLessThan(2 * SNAPSHOT_ENTRIES);
 });
 
-it('is sent hardly a chunk twice where each takes longer than the leader waits at first', async () => {
+it("rarely resends a chunk when each takes longer than the initial timeout", async () => {
   const { shop, lag, chunks } = await backBehind(1_000, 40);
   await shop.until('it has caught up', () => lag() === 0, 60_000);
   const distinct = new Set(chunks.map(({ offset }) => offset)).size;
@@ -57,7 +57,7 @@ it('is sent hardly a chunk twice where each takes longer than the leader waits a
   expect(chunks.length - distinct).toBeLessThanOrEqual(4);
 });
 
-it('holds up the leader’s snapshots for so many bytes only', async () => {
+it("defers leader snapshots only up to the byte limit", async () => {
   const { write, snapshotsSent } = await backBehind(1_000, 40, { catchUpBytes: 20_000 });
   await write(2 * SNAPSHOT_ENTRIES);
   expect(snapshotsSent()).toBe(1);
@@ -65,7 +65,7 @@ it('holds up the leader’s snapshots for so many bytes only', async () => {
   expect(snapshotsSent()).toBe(2);
 });
 
-it('holds up none once it has fallen silent', async () => {
+it("does not defer snapshots for an unresponsive follower", async () => {
   const { shop, slow, write, uncovered } = await backBehind(1_000, 40);
   await shop.stop(slow);
   await write(5 * SNAPSHOT_ENTRIES, 100);

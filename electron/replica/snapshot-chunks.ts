@@ -1,9 +1,12 @@
-/** Carries the bytes of snapshots between storage and the core, which decides what goes where. */
+/** Reads and stores snapshot chunks on behalf of the Raft core. */
 import type { Effect, Input, Message } from '../raft/types.ts';
 import { DamagedSnapshotError } from '../storage/errors.ts';
 import type { Storage } from '../storage/types.ts';
 
-/** The message that the core wants sent. Without one the core asks again: a newer snapshot took its place (null), or has to. */
+/**
+ * Builds the chunk message. Returns null if a newer snapshot has replaced this one, or `damaged` if it is
+ * corrupt. In both cases the core retries.
+ */
 export async function readChunk(
   storage: Storage,
   { term, snapshot, offset }: Extract<Effect, { type: 'sendSnapshotChunk' }>,
@@ -17,7 +20,7 @@ export async function readChunk(
   }
 }
 
-/** Stores what came in; the result is the core's next input. */
+/** Stores a received chunk and returns the core's next input. */
 export async function storeChunk(
   storage: Storage,
   { snapshot, offset, data, done }: Extract<Effect, { type: 'storeSnapshotChunk' }>,

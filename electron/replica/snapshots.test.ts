@@ -33,7 +33,7 @@ const lines = () => {
 };
 
 describe('a snapshot', () => {
-  it('plus the tail of a log is the whole log: state, digest and answers, byte for byte', async () => {
+  it("plus the log tail gives the same state, digest and results as the full log", async () => {
     await fc.assert(
       fc.asyncProperty(commandLogs, fc.nat(), async (commands, cut) => {
         const log = logOf(bodiesOf(commands));
@@ -56,7 +56,7 @@ describe('a snapshot', () => {
     );
   });
 
-  it('that does not hold the state that it says is never finished, and the one before stays', async () => {
+  it("is not committed if it fails verification, and the previous one is kept", async () => {
     await fc.assert(
       fc.asyncProperty(commandLogs, fc.nat(), async (commands, which) => {
         const machine = new Machine();
@@ -76,13 +76,13 @@ describe('a snapshot', () => {
     );
   });
 
-  it('of a newer version is refused in a sentence that says what to do', async () => {
+  it("from a newer version is rejected with an actionable message", async () => {
     const newer = lines().map((line) => line.replace(`"v":${RULES_VERSION}`, `"v":${RULES_VERSION + 1}`));
     await expect(loadSnapshot(holding(newer), always)).rejects.toThrow(NewerSnapshotError);
     await expect(loadSnapshot(holding(newer), always)).rejects.toThrow(/please update PrintRaft on this/);
   });
 
-  it('with anything in it that is not as it should be is refused as a whole', async () => {
+  it("is rejected if any record is invalid", async () => {
     const [header, session] = lines();
     const wrong: string[][] = [
       [session!, header!],
@@ -95,7 +95,7 @@ describe('a snapshot', () => {
       [header!, '["counters",{"id":"x","next":-1}]'],
       [header!, '["counters",{"id":"x"}]'],
       [header!.replace('"term":2', '"term":null')],
-      // A part of it is missing, or counted twice.
+      // A record is missing or extra.
       [header!],
       [header!, session!, '["counters",{"id":"x","next":1}]'],
     ];
@@ -103,7 +103,7 @@ describe('a snapshot', () => {
       await expect(loadSnapshot(holding(records), always), records.join()).rejects.toThrow(StateError);
   });
 
-  it('is given up between slices, when it is written and when it is loaded', async () => {
+  it("can be aborted between slices", async () => {
     const storage = new MemoryStorage();
     const machine = new Machine();
     for (const entry of logOf([])) machine.apply(entry);
@@ -111,7 +111,7 @@ describe('a snapshot', () => {
     expect(storage.snapshot).toBeNull();
   });
 
-  it('is taken every so many entries, one at a time, and the log that it covers is dropped', async () => {
+  it("is taken at the entry threshold, one at a time, and compacts the log", async () => {
     const storage = new MemoryStorage();
     const compacted: number[] = [];
     const every = { snapshotEntries: 3, snapshotBytes: Infinity };
@@ -133,7 +133,7 @@ describe('a snapshot', () => {
     await snapshots.stop();
   });
 
-  it('unpacks none of the history that came in the one before, also after a start', async () => {
+  it("does not verify segments of the previous snapshot again, even after a restart", async () => {
     const storage = new MemoryStorage();
     const log = logOf(bodiesOf(Array.from({ length: 900 }, (_, n) => addPrinter(`model ${n}`))));
     const before = new Machine();
@@ -155,7 +155,7 @@ describe('a snapshot', () => {
     expect(assertWhole).toHaveBeenCalledTimes(2);
   });
 
-  it('that finds no room is counted, and tried again after as many entries once more', async () => {
+  it("is reported as dropped if the disk is full, and retried after another interval", async () => {
     const storage = new MemoryStorage();
     storage.failure = new SnapshotTooLargeError('The disk is full.');
     const told: (string | number)[] = [];
@@ -179,7 +179,7 @@ describe('a snapshot', () => {
     await expect.poll(() => told).toEqual(['no room for a snapshot', 6]);
   });
 
-  it('is taken after a tenth of them where the shop is at rest', async () => {
+  it("is taken at a tenth of the entry threshold when idle", async () => {
     const storage = new MemoryStorage();
     const every = { snapshotEntries: 30, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, every, 0, {
@@ -202,7 +202,7 @@ describe('a snapshot', () => {
     await snapshots.stop();
   });
 
-  it('is taken sooner where entries are large', async () => {
+  it("is taken earlier if entries are large", async () => {
     const storage = new MemoryStorage();
     const every = { snapshotEntries: 1_000, snapshotBytes: 5_000 };
     const snapshots = new Snapshotter(storage, every, 0, {
@@ -223,7 +223,7 @@ describe('a snapshot', () => {
     await snapshots.stop();
   });
 
-  it('of a state that is larger than that is taken once as much was written again', async () => {
+  it("of a large state waits until the log has grown by the size of the state", async () => {
     const storage = new MemoryStorage();
     const taken: number[] = [];
     const snapshots = new Snapshotter(storage, { snapshotEntries: 1_000, snapshotBytes: 1 }, 0, {

@@ -1,21 +1,21 @@
-/** Takes and loads snapshots of the state machine, slice by slice, while everything else goes on. */
+/** Writes and loads state machine snapshots in slices, without blocking the event loop. */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Storage } from '../storage/types.ts';
 import type { Frozen } from './machine.ts';
 import { Machine } from './machine.ts';
 import { type KnownSegments, noteLoaded, Recount } from './recount.ts';
 
-/** A slice ends with whichever comes first: a session's record can be a thousand times as long as a row's. */
+/** A slice ends at either limit, because a session record can be 1,000 times as long as a row. */
 const SLICE_RECORDS = 200;
 const SLICE_CHARACTERS = 128 * 1024;
-/** So long the event loop is held at a time: a collection of garbage may come on top, and changes in the same turn. */
+/** Kept short, because garbage collection and commands may add to the same event loop turn. */
 const SLICE_MS = 1;
 
 /**
- * Writes the frozen state as the newest snapshot; resolves with its size when it is durable. Rejects with StateError,
- * and leaves the one before, where it does not hold the state that it says.
- * @param goOn asked after each slice; false gives up, and the result is null
- * @param known segments that were checked with earlier snapshots, to which this one's are added
+ * Writes the frozen state as the newest snapshot and resolves with its size once durable. If verification
+ * fails, rejects with StateError and keeps the previous snapshot.
+ * @param shouldContinue called after each slice; false aborts and resolves with null
+ * @param known segments already verified; this snapshot's are added
  */
 export async function writeSnapshot(
   storage: Storage,
@@ -26,10 +26,10 @@ export async function writeSnapshot(
   let characters = 0;
   const writer = await storage.createSnapshot(frozen.meta);
   try {
-    // One that does not come to what it says must never replace the log.
+    // A snapshot that does not match its digest must never replace the log.
     const recount = new Recount(known);
     for (const slice of slices(frozen.records)) {
-      // By the clock as well: a segment that was packed well is short, and takes long to check.
+      // Also limit by time: a well-compressed segment is short but slow to verify.
       let sliceEnd = performance.now() + SLICE_MS;
       for (const record of slice) {
         recount.take(record);
@@ -68,10 +68,9 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
 }
 
 /**
- * A machine at the state of the newest snapshot in storage.
- *
- * @param goOn asked after each slice; false gives up, and the result is null
- * @param known takes in its segments
+ * Loads the newest snapshot into a new state machine.
+ * @param shouldContinue called after each slice; false aborts and resolves with null
+ * @param known receives the snapshot's segments
  * @throws NewerSnapshotError, StateError, StorageError
  */
 export async function loadSnapshot(

@@ -1,4 +1,4 @@
-/** When a node takes a snapshot (Raft §7). How one is written and loaded: `snapshots.ts`. */
+/** Decides when to take a snapshot (Raft §7). */
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { SnapshotTooLargeError } from '../storage/errors.ts';
 import type { Storage } from '../storage/types.ts';
@@ -7,25 +7,25 @@ import type { Timing } from './options.ts';
 import type { KnownSegments } from './recount.ts';
 import { loadSnapshot, writeSnapshot } from './snapshots.ts';
 
-/** At rest a tenth of the entries will do: those that no snapshot covers are applied anew at the next start. */
+/** When idle, snapshot at a tenth of the entry threshold, to shorten replay at the next startup. */
 const AT_REST = 10;
 
 type SnapshotEvery = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
 
-/** Whether one that is due is to wait, with so many bytes of entries applied since the last. */
+/** Whether to defer a due snapshot, given the bytes applied since the last one. */
 export type PutOff = (bytes: number) => boolean;
 
 export type SnapshotEvents = Readonly<{
   /** A snapshot of this state is durable. */
   compacted: (snapshot: SnapshotMeta) => void;
-  /** One was given up, or is of no use; the node goes on. */
+  /** A snapshot was abandoned or is corrupt. Not fatal. */
   dropped: (reason: 'no room for a snapshot' | 'own snapshot damaged') => void;
   failed: (cause: unknown) => void;
 }>;
 
 /**
- * Takes a snapshot every so many entries or bytes of them, one at a time, and drops the log that it covers. Of bytes
- * it takes as many as the state has at least: a large state is not written, nor sent to who lacks it, over and over.
+ * Takes one snapshot at a time after enough entries or bytes, then compacts the log. The byte threshold is at
+ * least the state's size, so that a large state is not repeatedly rewritten and resent.
  */
 export class Snapshotter {
   readonly #storage: Storage;
@@ -34,16 +34,16 @@ export class Snapshotter {
   readonly #putOff: PutOff;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
-  /** What the last one that was begun would have covered: one that found no room is not tried again at once. */
+  /** Index of the last attempt, so that a full disk does not cause an immediate retry. */
   #begun: Index = 0;
-  /** Of the entries that were applied since the newest one was begun. */
+  /** Bytes applied since the last attempt started. */
   #bytes = 0;
-  /** Of the newest one that was taken here, in characters. */
+  /** Size of the last local snapshot, in characters. */
   #size = 0;
   #busy: Promise<void> | null = null;
   #stopped = false;
 
-  /** @param index of the newest snapshot in storage */
+  /** @param index index of the newest snapshot in storage */
   constructor(
     storage: Storage,
     every: SnapshotEvery,
@@ -58,12 +58,12 @@ export class Snapshotter {
     this.#putOff = putOff;
   }
 
-  /** What the newest snapshot covers. */
+  /** Last index covered by the newest snapshot. */
   get index(): Index {
     return this.#index;
   }
 
-  /** A machine at the newest snapshot in storage, this node's or another's; for the rest as `loadSnapshot`. */
+  /** Loads the newest snapshot in storage, local or received. See `loadSnapshot`. */
   async load(goOn: () => boolean): Promise<Machine | null> {
     const machine = await loadSnapshot(this.#storage, goOn, this.#knownSegments);
     if (machine === null) return null;
@@ -72,12 +72,12 @@ export class Snapshotter {
     return machine;
   }
 
-  /** An entry of this size was applied. */
+  /** Records the size of an applied entry. */
   applied(bytes: number): void {
     this.#bytes += bytes;
   }
 
-  /** Starts a snapshot if it is time for one and none is under way: sooner where that keeps nobody waiting. */
+  /** Starts a snapshot if one is due and none is in progress. The threshold is lower when idle. */
   consider(machine: Machine, when: 'at work' | 'at rest' = 'at work'): void {
     const { snapshotEntries, snapshotBytes } = this.#every;
     const entries = when === 'at rest' ? snapshotEntries / AT_REST : snapshotEntries;
@@ -86,7 +86,7 @@ export class Snapshotter {
     if (isDue && !this.#putOff(this.#bytes)) this.#begin(machine);
   }
 
-  /** The file of the newest one has gone bad: the state in memory makes another. */
+  /** Replaces a corrupt snapshot file from the in-memory state. */
   renew(machine: Machine): void {
     if (machine.index >= this.#index && this.#begin(machine)) this.#on.dropped('own snapshot damaged');
   }
@@ -99,7 +99,7 @@ export class Snapshotter {
     return true;
   }
 
-  /** Gives up what is under way and resolves then. */
+  /** Aborts any snapshot in progress and then resolves. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#busy;
@@ -117,7 +117,7 @@ export class Snapshotter {
         await this.#storage.dropThrough(meta.index);
       }
     } catch (cause) {
-      // #busy stays set: a store whose write failed takes no more.
+      // #busy stays set, because storage accepts no writes after a failure.
       if (!(cause instanceof SnapshotTooLargeError)) {
         this.#on.failed(cause);
         return;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Stamps } from './stamps.ts';
 
-describe('the stamps of a leader', () => {
+describe("Timestamper", () => {
   const clock = { now: 0, wall: () => 1_000_000, monotonic: () => clock.now };
 
-  it('ages the shop by the time that passed, and never by sleep', () => {
+  it("advances the age by elapsed time, capping the jump after sleep", () => {
     clock.now = 0;
     const stamps = new Stamps(clock);
     clock.now = 300;
@@ -13,7 +13,7 @@ describe('the stamps of a leader', () => {
     expect(stamps.next(0).age).toBe(10_300);
   });
 
-  it('ages the shop while nothing is written, where it is looked at now and then', () => {
+  it("advances the age without writes if called periodically", () => {
     clock.now = 0;
     const stamps = new Stamps(clock);
     for (let second = 0; second < 3_600; second++) {
@@ -23,7 +23,7 @@ describe('the stamps of a leader', () => {
     expect(stamps.next(0).age).toBe(3_600_000);
   });
 
-  it('goes on from the age of the state, and never back, whatever the clock does', () => {
+  it("continues from the state machine age and never goes backwards", () => {
     clock.now = 0;
     const stamps = new Stamps(clock);
     clock.now = 5;

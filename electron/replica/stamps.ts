@@ -1,12 +1,12 @@
-/** What time it is, and the leader's stamps on entries: wall time for people, age for expiry. */
+/** The clock interface, and the leader's entry timestamps: wall time for display and log age for expiry. */
 
-/** A step in age is capped at this: a machine that slept does not age the shop. */
+/** Caps each increase in age, so that system sleep does not expire anything. */
 const MAX_STEP_MS = 10_000;
 
 export type Clock = Readonly<{
   wall: () => number;
   monotonic: () => number;
-  /** Calls back every so many ms, however late once; gives the way to end it. */
+  /** Like `setInterval`: missed calls are not repeated. Returns a function that cancels the timer. */
   every: (ms: number, work: () => void) => () => void;
 }>;
 
@@ -29,13 +29,13 @@ export class Stamps {
     this.#last = clock.monotonic();
   }
 
-  /** @param atLeast the age of the state machine, which a new leader continues */
+  /** @param atLeast the state machine's age, from which a new leader continues */
   next(atLeast: number): { at: number; age: number } {
     this.pass(atLeast);
     return { at: this.#clock.wall(), age: Math.round(this.#age) };
   }
 
-  /** To be called now and then: a step counts for as much as the cap, however long nothing is stamped. */
+  /** Call periodically, or the cap would discard most of the time between writes. */
   pass(atLeast: number): void {
     const now = this.#clock.monotonic();
     const step = Math.min(MAX_STEP_MS, Math.max(0, now - this.#last));

@@ -15,7 +15,7 @@ const THEIRS: Of<'status'> = {
   wall: 0,
 };
 
-/** One that has told `b` and `c` how it is, and heard from them. */
+/** An exchange that has already swapped statuses with `b` and `c`. */
 function acquainted() {
   const own = { applied: 1, last: 1, damaged: false, forked: false, stalled: false };
   const backlogs = new Map([
@@ -47,8 +47,8 @@ function acquainted() {
   return { exchange, own, time, backlogs, sent, lastTo, toldInBeat };
 }
 
-describe('how far a peer is behind', () => {
-  it('is not what was committed since it told', () => {
+describe("peer lag", () => {
+  it("excludes entries committed since the last report", () => {
     const { exchange, own } = acquainted();
     for (let beat = 0; beat < 10; beat++) {
       exchange.heard('b', { ...THEIRS, applied: own.applied - 1 });
@@ -58,7 +58,7 @@ describe('how far a peer is behind', () => {
     }
   });
 
-  it('grows where it has stopped telling', () => {
+  it("grows if the peer stops reporting", () => {
     const { exchange, own } = acquainted();
     own.applied = THEIRS.applied + 40;
     for (let beat = 0; beat < 4; beat++) exchange.beat();
@@ -66,15 +66,15 @@ describe('how far a peer is behind', () => {
   });
 });
 
-describe('how a replica is', () => {
-  it('is told to everybody once it changes, and then no more', () => {
+describe("replica status", () => {
+  it("is broadcast once per change", () => {
     const { own, toldInBeat } = acquainted();
     expect(toldInBeat()).toEqual([]);
     own.applied++;
     expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], []]);
   });
 
-  it('is told to one who comes, without waking the others', () => {
+  it("is sent to a new peer without waking the others", () => {
     const { exchange, backlogs, toldInBeat } = acquainted();
     backlogs.set('d', 0);
     exchange.up('d');
@@ -82,7 +82,7 @@ describe('how a replica is', () => {
     expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
   });
 
-  it('is asked of one who comes until it answers', () => {
+  it("is requested from a new peer until it replies", () => {
     const { exchange, backlogs, lastTo, toldInBeat } = acquainted();
     backlogs.set('d', 0);
     exchange.up('d');
@@ -92,7 +92,7 @@ describe('how a replica is', () => {
     expect([toldInBeat(), toldInBeat()]).toEqual([['d'], []]);
   });
 
-  it('is answered without asking back', () => {
+  it("is sent on request without a request in return", () => {
     const { exchange, backlogs, sent, lastTo, toldInBeat } = acquainted();
     backlogs.set('d', 0);
     exchange.heard('d', { ...THEIRS, asks: true });
@@ -101,7 +101,7 @@ describe('how a replica is', () => {
     expect(toldInBeat()).toEqual([]);
   });
 
-  it('is told again while a link is congested, where it may be dropped, and once afterwards', () => {
+  it("is resent while a connection is congested, and once afterwards", () => {
     const { own, time, backlogs, lastTo, toldInBeat } = acquainted();
     backlogs.set('b', 8_000_000);
     own.damaged = true;
@@ -112,14 +112,14 @@ describe('how a replica is', () => {
     expect(lastTo.get('b')).toMatchObject({ damaged: true, wall: 500 });
   });
 
-  it('is told once where only a few bytes wait', () => {
+  it("is sent once if the backlog is small", () => {
     const { own, backlogs, toldInBeat } = acquainted();
     backlogs.set('b', 80);
     own.applied++;
     expect([toldInBeat(), toldInBeat()]).toEqual([['b', 'c'], []]);
   });
 
-  it('is told again to one who asked while there was a backlog', () => {
+  it("is resent to a peer that requested it during congestion", () => {
     const { exchange, backlogs, sent, toldInBeat } = acquainted();
     backlogs.set('b', 8_000_000);
     exchange.heard('b', { ...THEIRS, asks: true });
@@ -129,8 +129,8 @@ describe('how a replica is', () => {
   });
 });
 
-describe('workstations at rest that were cut off from each other', () => {
-  it('know how they are a second after they meet again', async () => {
+describe("idle workstations after a partition", () => {
+  it("exchange statuses within a second of reconnecting", async () => {
     const shop = await openShop();
     await shop.ready();
     await shop.run(2_000);
@@ -143,8 +143,8 @@ describe('workstations at rest that were cut off from each other', () => {
   });
 });
 
-describe('of a peer that goes', () => {
-  it('only the rules that it knows are kept, and nothing is owed to it', () => {
+describe("a disconnected peer", () => {
+  it("is forgotten except for its supported rules version", () => {
     const { exchange, backlogs, toldInBeat } = acquainted();
     exchange.up('b');
     backlogs.delete('b');

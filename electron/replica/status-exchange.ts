@@ -1,4 +1,4 @@
-/** Tells the peers how this replica is (`news.ts` says when), and keeps what they tell of themselves. */
+/** Sends this replica's status to its peers and stores theirs. */
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Index, NodeId } from '../raft/types.ts';
 import { ClockWatch } from './clock-watch.ts';
@@ -7,9 +7,9 @@ import type { Clock } from './stamps.ts';
 import type { PeerStatus } from './status.ts';
 import type { Of } from './wire.ts';
 
-/** Where more waits to be sent, a link counts as congested; a little does in nearly every turn of the event loop. */
+/** Backlog above which a connection is congested. A small backlog is normal. */
 const CONGESTED_BYTES = 64 * 1024;
-/** A peer tells with each beat what it has applied: after so many it is overdue with what is committed here. */
+/** Status intervals after which a peer should have reported applying a committed entry. */
 const OVERDUE_BEATS = 3;
 
 export type StatusExchangeOptions = Readonly<{
@@ -19,9 +19,9 @@ export type StatusExchangeOptions = Readonly<{
     backlogs: () => ReadonlyMap<NodeId, number>;
   }>;
   clock: Pick<Clock, 'wall' | 'monotonic'>;
-  /** How this replica is now. */
+  /** This replica's current status. */
   own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked' | 'stalled'>;
-  /** Its commit index. */
+  /** This replica's commit index. */
   commit: () => Index;
 }>;
 
@@ -31,9 +31,9 @@ export class StatusExchange {
   readonly #news = new News();
   readonly #peers = new Map<NodeId, PeerStatus>();
   readonly #knownRules = new Map<NodeId, number>();
-  /** Who is told with the next beat, whether anything is new or not. */
+  /** Peers that get the next status even if it is unchanged. */
   readonly #owed = new Set<NodeId>();
-  /** The commit index at the last beats, the oldest first. */
+  /** The commit index at recent intervals, oldest first. */
   readonly #commits: Index[] = [];
 
   constructor(options: StatusExchangeOptions) {
@@ -41,27 +41,30 @@ export class StatusExchange {
     this.#clockWatch = new ClockWatch(options.clock);
   }
 
-  /** What each connected peer last said of itself. */
+  /** The last status of each connected peer. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
     return this.#peers;
   }
 
-  /** The peers that are connected, but for those that cannot follow: they confirm a leader, which is all that a read takes. */
+  /** Connected peers that are not forked. They can confirm a leader, which is enough for reads. */
   followers(): ReadonlySet<NodeId> {
     return this.#without('forked', this.#options.links.connected());
   }
 
-  /** Those of them whose disks do not hang: they help changes to be made. */
+  /** Followers whose disks are not stalled. They can acknowledge writes. */
   helpers(): ReadonlySet<NodeId> {
     return this.#without('stalled', this.followers());
   }
 
-  /** The newest rules that each peer's program knows. Kept when a peer goes: it does not forget what it knows. */
+  /** The highest rules version each peer supports. Kept after a disconnect. */
   get knownRules(): ReadonlyMap<NodeId, number> {
     return this.#knownRules;
   }
 
-  /** Every `timing.status`: tells everybody what is new, or else those to whom it is owed. Whose clock it does not know is asked. */
+  /**
+   * Call every `timing.status` ms. Sends a changed status to all peers and an unchanged one only to pending
+   * peers. Requests a reply if a peer's clock offset is unknown.
+   */
   beat(): void {
     if (this.#clockWatch.wasSet()) this.#forgetClocks();
     this.#countOverdue();
@@ -92,7 +95,7 @@ export class StatusExchange {
 
   #without(trouble: 'forked' | 'stalled', peers: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const isWell = (peer: NodeId) => this.#peers.get(peer)?.[trouble] !== true;
-    // Asked with every change: nothing is made as long as all is well.
+    // Runs for every write, so avoid allocating while all peers are healthy.
     for (const peer of peers) if (!isWell(peer)) return new Set([...peers].filter(isWell));
     return peers;
   }
@@ -102,7 +105,7 @@ export class StatusExchange {
     const backlogs = links.backlogs();
     for (const peer of peers) {
       links.send(peer, messageFor(peer));
-      // A congested link may have dropped it, and the answer of one who has not been heard may get lost.
+      // Resend if congestion may have dropped the message or the peer has not replied yet.
       const isCongested = (backlogs.get(peer) ?? 0) > CONGESTED_BYTES;
       if (isCongested || !this.#peers.has(peer)) this.#owed.add(peer);
       else this.#owed.delete(peer);
@@ -114,7 +117,7 @@ export class StatusExchange {
     return { type: 'status', ...own(), rules: RULES_VERSION, wall: clock.wall() };
   }
 
-  /** Who has stopped applying has nothing new to tell. */
+  /** Updates the lag of silent peers: one that has stopped applying sends no new status. */
   #countOverdue(): void {
     if (this.#commits.push(this.#options.commit()) <= OVERDUE_BEATS) return;
     const due = this.#commits.shift() ?? 0;

@@ -3,17 +3,17 @@ import { reachOf, whyNotNow } from './status.ts';
 
 const all = { reachableVoters: 3, majority: 2 };
 
-it('says what is missing: a majority, a leader, or only time', () => {
+it("distinguishes a missing quorum from a missing leader", () => {
   const alone = { reachableVoters: 1, majority: 2 };
   expect(whyNotNow(alone, null)).toMatch(/^no majority: only 1 .* 2 are needed$/);
   expect(whyNotNow(all, null)).toMatch(/^no leader found yet/);
 });
 
-it('does not deny a leader that it knows: after a start its records are still being read', () => {
+it("reports catching up if a leader is known", () => {
   expect(whyNotNow(all, 'workstation-1')).toMatch(/catching up/);
 });
 
-describe('who is in reach', () => {
+describe("quorumStatus", () => {
   const configuration = (voters: string[], outgoing: string[] = []) => ({
     voters,
     outgoing,
@@ -21,7 +21,7 @@ describe('who is in reach', () => {
   });
   const connected = new Set(['b', 'x']);
 
-  it('counts voters, this workstation among them where it is one', () => {
+  it("counts reachable voters, including this node if it votes", () => {
     expect(reachOf(configuration(['a', 'b', 'c']), 'a', connected)).toEqual({
       reachableVoters: 2,
       majority: 2,
@@ -32,7 +32,7 @@ describe('who is in reach', () => {
     });
   });
 
-  it('while voters change, tells of the majority that is harder to have', () => {
+  it("reports the weaker quorum of a joint configuration", () => {
     const [near, far] = [
       ['a', 'b', 'c'],
       ['a', 'c', 'd'],

@@ -1,53 +1,58 @@
-/** What a replica tells about itself. */
+/** Replica status types and unavailability messages. */
 import type { Configuration, CoreView, Index, NodeId } from '../raft/types.ts';
 import type { Founding } from './envelope.ts';
 
-/** As the peer says itself. */
+/** A peer's self-reported status. */
 export type PeerStatus = Readonly<{
   applied: Index;
   last: Index;
-  /** Entries that were committed here when it said so, or over a second ago, and that it has not applied. */
+  /**
+   * Entries the peer has not applied that were committed locally at its last report, or over a second ago.
+   */
   lag: number;
   damaged: boolean;
-  /** It cannot follow the leader (`comparison.ts`), and so helps no change to be made. */
+  /** The peer's log has forked from the leader's, so it cannot acknowledge writes. */
   forked: boolean;
-  /** Its disk takes longer than `timing.stalledDisk` for a write: it helps none either. */
+  /** A write on the peer's disk exceeds `timing.stalledDisk`, so it cannot acknowledge writes. */
   stalled: boolean;
-  /** The newest rules that its program knows. */
+  /** The highest rules version the peer supports. */
   rules: number;
-  /** How far its wall clock was ahead of this node's when it last said what time it is; null: it has not, or not since this one was set. */
+  /**
+   * How far the peer's wall clock was ahead at its last report. Null if it has not reported since the local
+   * clock jumped.
+   */
   clockAheadMs: number | null;
 }>;
 
 export type ReplicaStatus = Readonly<{
   core: CoreView;
   applied: Index;
-  /** Entries that are known to be committed and are not applied here, also those that have not come yet. */
+  /** Entries known to be committed but not applied locally, including those not yet received. */
   lag: number;
-  /** Where it is so far behind the leader that it takes no changes (`own-lag.ts`): ms since it last kept up. Otherwise 0. */
+  /** Time since the replica last kept up, if it lags too far to accept writes. Otherwise 0. */
   behindMs: number;
   digest: string;
   founding: Founding | null;
   connected: ReadonlySet<NodeId>;
-  /** Voters in reach that can follow, this node included, and how many make a majority. */
+  /** Reachable, healthy voters, including this node. */
   reachableVoters: number;
   majority: number;
   peers: ReadonlyMap<NodeId, PeerStatus>;
   snapshotIndex: Index;
   /** Monotonic ms since a leader was last known; 0 while one is. */
   leaderlessMs: number;
-  /** A leader was known at least once since start. */
+  /** Whether a leader has been known since startup. */
   settled: boolean;
-  /** The workstations' records contradict each other and nobody can tell whose are right (`agreement.ts`). */
+  /** State digests conflict and none has a majority. */
   split: boolean;
-  /** The shop goes on without changes that are committed here (`comparison.ts`). */
+  /** The cluster has moved on without entries that are committed locally. */
   forked: boolean;
-  /** The disk here takes longer than `timing.stalledDisk` for a write. */
+  /** A local disk write exceeds `timing.stalledDisk`. */
   stalled: boolean;
   drops: Readonly<Record<string, number>>;
-  /** Changes that wait here to be answered, to be appended; entries that wait for the disk. */
+  /** Queue lengths: commands awaiting a result, commands awaiting append, and entries awaiting the disk. */
   waiting: Readonly<{ answer: number; append: number; disk: number }>;
-  /** Bytes that wait to be sent, by peer. */
+  /** Unsent bytes by peer. */
   backlogs: ReadonlyMap<NodeId, number>;
 }>;
 
@@ -55,7 +60,7 @@ export type Reach = Pick<ReplicaStatus, 'reachableVoters' | 'majority'>;
 
 export const isMajority = ({ reachableVoters, majority }: Reach): boolean => reachableVoters >= majority;
 
-/** While voters change there are two majorities to be had (Raft §6): of the one that is harder to have. */
+/** A joint configuration needs two majorities (Raft §6). Returns the one with fewer voters to spare. */
 export function reachOf(
   { voters, outgoing }: Configuration,
   self: NodeId,
@@ -72,25 +77,25 @@ export function reachOf(
   return spare(before) < spare(reach) ? before : reach;
 }
 
-/** What people read while nobody knows whose records are right. */
+/** Shown while digests conflict without a majority. */
 export const SPLIT =
   'the workstations hold different records, and it takes most of them to tell whose are right: switch on those that are off';
 
-/** What people read at a workstation whose log is not the shop's any more. */
+/** Shown on a workstation whose log has forked. */
 export const FORKED =
   'this workstation holds changes that the others have lost, and cannot follow them: its Shop screen says what to do';
 
-/** What people read at a workstation whose disk hangs. */
+/** Shown on a workstation whose disk is stalled. */
 export const STALLED =
   'the disk of this workstation does not answer: work at another workstation, if there is one';
 
-/** And at one that cannot do without it. */
+/** Shown if the quorum depends on a peer whose disk is stalled. */
 export const OTHERS_STALLED =
   'no majority: the disk of another workstation does not answer; the Shop screen says where';
 
 /**
- * Why nothing can be written or read now, as one part of a sentence for people.
- * @param leader as this node knows it
+ * Explains to the user, as a sentence fragment, why reads and writes are unavailable.
+ * @param leader the leader known to this node
  */
 export function whyNotNow({ reachableVoters, majority }: Reach, leader: NodeId | null): string {
   if (reachableVoters < majority) {

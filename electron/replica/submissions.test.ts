@@ -12,8 +12,8 @@ const answer = { ok: true, id: 'PR-0001' } as const;
 const attempts = (submissions: Submissions, now: number) =>
   submissions.due(now, atRest).map(({ seq, attempt, low }) => [seq, attempt, low]);
 
-describe('the writes under way', () => {
-  it('are sent once, again after a second, and at once to another leader', () => {
+describe("PendingWrites", () => {
+  it("resends after a second, or immediately to a new leader", () => {
     const submissions = new Submissions();
     void submissions.add(command, {}, 0);
     expect(attempts(submissions, 0)).toEqual([[1, 1, 1]]);
@@ -23,7 +23,7 @@ describe('the writes under way', () => {
     expect(attempts(submissions, 1_001)).toEqual([[1, 3, 1]]);
   });
 
-  it('are not sent again before all is applied that the log held by then, however it grows', () => {
+  it("does not resend until the log as of the resend timeout has been applied", () => {
     const submissions = new Submissions();
     const sent = (now: number, applied: number, last: number) =>
       submissions.due(now, () => ({ applied, last })).length;
@@ -31,11 +31,11 @@ describe('the writes under way', () => {
     expect([sent(0, 0, 0), sent(1_000, 5, 20), sent(2_000, 19, 40), sent(2_100, 20, 50)]).toEqual([
       1, 0, 0, 1,
     ]);
-    // A log may be cut off, too.
+    // The log can also be truncated.
     expect([sent(3_100, 30, 60), sent(3_200, 30, 30)]).toEqual([0, 1]);
   });
 
-  it('wait here while enough is sent, and go as soon as that is answered', () => {
+  it("holds batches at the in-flight limit until earlier ones complete", () => {
     const commands = Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const);
     const submissions = new Submissions();
     for (let n = 0; n < 4; n++) void submissions.add({ type: 'batch', commands }, {}, 0);
@@ -44,7 +44,7 @@ describe('the writes under way', () => {
     expect(attempts(submissions, 0).map(([seq]) => seq)).toEqual([3]);
   });
 
-  it('say with each sending which is the lowest without an answer', async () => {
+  it("sends the lowest pending sequence number with each attempt", async () => {
     const submissions = new Submissions();
     const first = submissions.add(command, {}, 0);
     void submissions.add(command, {}, 0);
@@ -58,7 +58,7 @@ describe('the writes under way', () => {
     expect(attempts(submissions, 0)).toEqual([[2, 2, 2]]);
   });
 
-  it('are certainly not applied after 2 s if no sending is open: refused, or never sent', async () => {
+  it("fails as not applied after 2 s if no attempt is outstanding", async () => {
     const submissions = new Submissions();
     const write = submissions.add(command, {}, 0);
     submissions.due(0, atRest);
@@ -69,13 +69,13 @@ describe('the writes under way', () => {
     await expect(write).rejects.toThrow(NotApplied);
   });
 
-  it('have an unknown outcome after 5 s if one sending is open, however often another was refused', async () => {
+  it("fails with an unknown outcome after 5 s if any attempt is outstanding", async () => {
     const submissions = new Submissions();
     const write = submissions.add(command, {}, 0);
     submissions.due(0, atRest);
     submissions.sendAgain();
     submissions.due(1, atRest);
-    // A doubled word about the second says nothing about the first.
+    // Duplicate rejections of the second attempt do not settle the first.
     for (const attempt of [2, 2, 2, 7]) submissions.refused(1, attempt);
     submissions.expire(4_999, why);
     expect(submissions.size).toBe(1);
@@ -83,7 +83,7 @@ describe('the writes under way', () => {
     await expect(write).rejects.toThrow(OutcomeUnknown);
   });
 
-  it('are a window at most, counted from the lowest without an answer', async () => {
+  it("accepts one window of writes from the lowest pending sequence number", async () => {
     const submissions = new Submissions();
     for (let n = 0; n < WINDOW; n++) void submissions.add(command, {}, 0);
     for (let seq = 2; seq <= WINDOW; seq++) submissions.applied(seq, { kind: 'answered', answer }, 0);
@@ -93,7 +93,7 @@ describe('the writes under way', () => {
     expect(submissions.size).toBe(1);
   });
 
-  it('are fewer where they are batches, whose answers name every record and are kept as long', async () => {
+  it("limits the number of batched commands in the window", async () => {
     const commands = Array.from({ length: MAX_BATCH }, () => ({ type: 'printer.clear', id: 'P' }) as const);
     const batch = { type: 'batch', commands } as const;
     const submissions = new Submissions();
@@ -106,7 +106,7 @@ describe('the writes under way', () => {
     expect(submissions.size).toBe(fitting);
   });
 
-  it('of a session that ended are unknown where they may have been appended, and go on where not', async () => {
+  it("fails possibly appended writes as unknown when the session ends, and resends the rest", async () => {
     const submissions = new Submissions();
     const sent = submissions.add(command, {}, 0);
     submissions.due(0, atRest);

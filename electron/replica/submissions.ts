@@ -1,7 +1,6 @@
 /**
- * The writes that this node has under way. Each has a sequence number in the node's session, is sent to
- * whoever leads, sent again to the next leader, and is answered when the entry is applied here: so
- * it is applied once, however often it was sent.
+ * This node's in-flight writes. Each has a sequence number in the node's session, so it can be resent to any
+ * leader and is still applied only once. A write completes when its entry is applied locally.
  */
 import type { Index } from '../raft/types.ts';
 import type { LogAnswer, LogInput } from './envelope.ts';
@@ -10,34 +9,34 @@ import { type Meters, NO_METERS } from './meters.ts';
 import { type Outcome, WINDOW } from './sessions.ts';
 import type { Forwarded } from './wire.ts';
 
-/** A write that no leader took within this time is refused. */
+/** A write that no leader has accepted by then fails as not applied. */
 const TAKE_MS = 2_000;
-/** A write that a leader may have taken is given up, outcome unknown, after this time. */
+/** A write that a leader may have accepted fails with an unknown outcome after this time. */
 const OUTCOME_MS = 5_000;
-/** A sending that is not in the log after this time is repeated: the link may have dropped it. */
+/** An attempt that is not in the log by then is resent, since the transport may have dropped it. */
 const RESEND_MS = 1_000;
 
 /**
- * A batch is refused that would bring a window to more commands than this. Its answer has an id for each, and all answers of a
- * session are one line of a snapshot, which must not outgrow `MAX_LINE_BYTES` (`storage/snapshot-file.ts`).
+ * A batch is rejected if the window would exceed this many commands. Its result has one id per command, and
+ * all of a session's results must fit in one snapshot line (`MAX_LINE_BYTES`).
  */
 export const MAX_COMMANDS = 16_000;
 
 /**
- * Of those so many are sent at a time, and a batch that begins among them: what the shop does well within `OUTCOME_MS`, also if
- * several workstations send as much. Further batches wait here, where they can still be refused for certain. Single commands
- * are held back by neither bound, only by `WINDOW`: people at their screens do not queue behind a script.
+ * No further batch is sent once this many commands are in flight. The shop applies that many well within
+ * `OUTCOME_TIMEOUT_MS`, even from several workstations, and held batches can still fail as not applied.
+ * Single commands are limited only by `WINDOW`, so interactive users never queue behind a script.
  */
 export const MAX_SENT = 2_000;
 
 const TOO_MANY = 'too many changes are under way on this workstation; try again';
 
-/** How far the log is applied here, and where it ends as far as this node knows. */
+/** The locally applied index and the last known log index. */
 export type LogSeen = Readonly<{ applied: Index; last: Index }>;
 
 export type WriteMeters = Pick<Meters, 'answered' | 'failed'>;
 
-/** Under which key, and in whose name. */
+/** The idempotency key and operator of a write. */
 export type By = Readonly<{ key?: string | undefined; operator?: string | undefined }>;
 
 type Pending = {
@@ -45,19 +44,22 @@ type Pending = {
   readonly key: string | undefined;
   readonly operator: string | undefined;
   readonly command: LogInput;
-  /** How many commands it has, and how many were taken in before it. */
+  /** Number of commands in this write. `before` counts those in all earlier writes. */
   readonly commands: number;
   readonly before: number;
   readonly since: number;
   readonly resolve: (answer: LogAnswer) => void;
   readonly reject: (error: Error) => void;
-  /** Sendings so far. */
+  /** Number of times it was sent. */
   attempts: number;
-  /** Those of them that were not refused: while there is none, nothing is appended or still can be. */
+  /** Attempts that were not rejected. If empty, the write is not in the log and cannot get there. */
   readonly open: Set<number>;
-  /** When it was last sent to the leader of now; null when it has to be sent. */
+  /** When it was last sent to the current leader, or null if it needs sending. */
   sentAt: number | null;
-  /** Where the log ended `RESEND_MS` after that: unless it was lost, it lies up to there. Null before that time. */
+  /**
+   * The last log index `RESEND_MS` after sending; null until then. Unless lost, the write is at or before
+   * this index.
+   */
   within: Index | null;
 };
 
@@ -75,7 +77,10 @@ export class Submissions {
     return this.#pending.size;
   }
 
-  /** Takes a write in; it is sent with the next `due`. @param now monotonic ms */
+  /**
+   * Queues a write for the next `due` call.
+   * @param now monotonic ms
+   */
   add(command: LogInput, by: By, now: number): Promise<LogAnswer> {
     const low = this.#low();
     const before = this.#commands;
@@ -107,13 +112,16 @@ export class Submissions {
     });
   }
 
-  /** The lowest sequence number without an answer. */
+  /** The lowest sequence number still awaiting a result. */
   #low(): number {
     for (const seq of this.#pending.keys()) return seq;
     return this.#next;
   }
 
-  /** The writes to be sent now; they count as sent. @param log asked only where one has waited for long */
+  /**
+   * Returns the writes to send now and marks them as sent.
+   * @param log called only for overdue writes
+   */
   due(now: number, log: () => LogSeen): Forwarded[] {
     const low = this.#low();
     const writes: Forwarded[] = [];
@@ -123,8 +131,9 @@ export class Submissions {
       ahead += pending.commands;
       if (pending.sentAt !== null) {
         if (now - pending.sentAt < RESEND_MS) continue;
-        // Time alone does not tell that it was lost: in a shop that is overloaded everything is late, and each copy would make it
-        // later (congestion collapse, RFC 896). It was if the log is applied beyond where it would lie.
+        // A timeout alone does not prove loss: under overload everything is late, and resending makes it
+        // worse (congestion collapse, RFC 896). Resend only once the log is applied past where the write
+        // would be.
         const { applied, last } = log();
         pending.within = Math.min(pending.within ?? last, last);
         if (applied < pending.within) continue;
@@ -139,14 +148,14 @@ export class Submissions {
     return writes;
   }
 
-  /** What was sent may be lost, or its answer was not seen: everything is sent again. */
+  /** Marks all writes for resending, because an attempt or its result may have been lost. */
   sendAgain(): void {
     for (const pending of this.#pending.values()) pending.sentAt = null;
   }
 
   /**
-   * That sending was not appended, for certain. A copy of it that is still under way does not exist: each
-   * sending has a number of its own, and links deliver a message once at most.
+   * Records that an attempt was definitely not appended. No copy can still be in flight: attempts are
+   * numbered and the transport delivers at most once.
    */
   refused(seq: number, attempt: number): void {
     const pending = this.#pending.get(seq);
@@ -155,7 +164,10 @@ export class Submissions {
     if (attempt === pending.attempts) pending.sentAt = null;
   }
 
-  /** An entry of this session was applied here. @param now as for `add` */
+  /**
+   * Settles a write whose entry was applied locally.
+   * @param now monotonic ms
+   */
   applied(seq: number, outcome: Outcome, now: number): void {
     const pending = this.#pending.get(seq);
     if (pending === undefined) return;
@@ -171,7 +183,7 @@ export class Submissions {
     }
   }
 
-  /** The session ended: its answers are gone. What was never appended can go into the next one. */
+  /** Fails writes whose results ended with the session. Those never appended carry over to the next one. */
   sessionEnded(): void {
     for (const pending of this.#pending.values()) {
       if (pending.open.size === 0) continue;
@@ -179,7 +191,10 @@ export class Submissions {
     }
   }
 
-  /** Gives up what waited too long. @param reason why no leader takes writes, in words */
+  /**
+   * Rejects writes that have timed out.
+   * @param reason describes why no leader accepts writes
+   */
   expire(now: number, reason: () => string): void {
     let sent = 0;
     for (const pending of this.#pending.values()) {
@@ -198,7 +213,7 @@ export class Submissions {
     }
   }
 
-  /** The node stops: nothing is answered any more. */
+  /** Rejects all pending writes at shutdown. */
   stop(): void {
     for (const pending of this.#pending.values()) {
       const error =

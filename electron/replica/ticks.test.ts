@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { occasionOf, Ticks } from './ticks.ts';
 
-/** A clock that is wound by hand, and counts how often it called. It has one timer at a time. */
+/** A manual clock with a single timer. Counts how often the timer fires. */
 class HandClock {
   now = 0;
   calls = 0;
@@ -17,7 +17,7 @@ class HandClock {
     };
   };
 
-  /** The computer is away for that long, and the clock calls once it is back. */
+  /** Simulates system sleep, after which the timer fires once. */
   sleep(ms: number): void {
     this.now += ms;
     const timer = this.#timer;
@@ -51,7 +51,7 @@ function started(calm = () => 5) {
   ticks.start();
   return {
     ticks,
-    /** Ticks and calls of the clock within that time. */
+    /** Advances time and returns the ticks and timer calls during it. */
     within: (ms: number) => {
       const before = { count, calls: clock.calls };
       clock.pass(ms);
@@ -62,14 +62,14 @@ function started(calm = () => 5) {
   };
 }
 
-describe('ticks', () => {
-  it('come together once nothing has happened for a second, and are as many', () => {
+describe("Ticker", () => {
+  it("coalesces ticks after one idle second without losing any", () => {
     const { within } = started();
     expect(within(1_000)).toEqual({ ticks: 50, calls: 50 });
     expect(within(1_000)).toEqual({ ticks: 50, calls: 10 });
   });
 
-  it('tell for as long as nothing happens', () => {
+  it("calls the idle callback repeatedly while idle", () => {
     const clock = new HandClock();
     let rests = 0;
     const ticks = new Ticks({
@@ -88,7 +88,7 @@ describe('ticks', () => {
     expect(rests).toBeGreaterThan(5);
   });
 
-  it('come one by one for as long as something is due', () => {
+  it("does not coalesce while work is due", () => {
     let calm = 1;
     const { within } = started(() => calm);
     expect(within(2_000)).toEqual({ ticks: 100, calls: 100 });
@@ -97,7 +97,7 @@ describe('ticks', () => {
     expect(within(1_000)).toEqual({ ticks: 50, calls: 10 });
   });
 
-  it('that had passed are made up for when something happens, and those after it come one by one', () => {
+  it("delivers elapsed ticks on activity and stops coalescing", () => {
     const { ticks, within, count } = started();
     within(2_050);
     const before = count();
@@ -108,7 +108,7 @@ describe('ticks', () => {
     expect(within(1_000)).toEqual({ ticks: 50, calls: 50 });
   });
 
-  it('keep their time when something happens to several nodes at once', () => {
+  it("keeps its phase on activity", () => {
     const { ticks, within } = started();
     within(2_047);
     ticks.stir();
@@ -118,7 +118,7 @@ describe('ticks', () => {
     expect(within(1).ticks).toBe(1);
   });
 
-  it('of who is woken by heartbeats come with those, and the clock calls only when they stay away', () => {
+  it("delivers ticks on heartbeats and fires the timer only when they stop", () => {
     const { ticks, within, clock, count } = started();
     within(2_000);
     const before = { count: count(), calls: clock.calls };
@@ -133,7 +133,7 @@ describe('ticks', () => {
     expect(within(620)).toEqual({ ticks: 50, calls: 7 });
   });
 
-  it('count one by one again once somebody waits for an answer, at the next heartbeat at the latest', () => {
+  it("stops coalescing by the next heartbeat once a request is pending", () => {
     let calm = 5;
     const { ticks, within } = started(() => calm);
     within(2_000);
@@ -143,7 +143,7 @@ describe('ticks', () => {
     expect(within(200)).toEqual({ ticks: 10, calls: 10 });
   });
 
-  it('while the computer slept did not pass', () => {
+  it("does not count system sleep", () => {
     const { ticks, within, clock, count } = started();
     within(2_000);
     const before = count();
@@ -152,7 +152,7 @@ describe('ticks', () => {
     expect(count() - before).toBe(5);
   });
 
-  it('that a heartbeat put off do not pass while the computer slept', () => {
+  it("does not count ticks deferred by a heartbeat after system sleep", () => {
     const { ticks, within, clock, count } = started();
     within(2_000);
     within(100);
@@ -162,7 +162,7 @@ describe('ticks', () => {
     expect(count() - before).toBe(5);
   });
 
-  it('tell by how much the clock called late', () => {
+  it("reports timer delay", () => {
     const late: number[] = [];
     let call = () => {};
     const clock = {
@@ -185,7 +185,7 @@ describe('ticks', () => {
     expect(late).toEqual([0, 35, 0, 0]);
   });
 
-  it('tell of a hold-up at rest also where something comes in before the clock calls', () => {
+  it("reports a delay while idle even if input arrives before the timer fires", () => {
     const late: number[] = [];
     const clock = new HandClock();
     const ticks = new Ticks({
@@ -199,7 +199,7 @@ describe('ticks', () => {
     expect(late.filter((ms) => ms > 0)).toEqual([550]);
   });
 
-  it('end when they are stopped, also by one of them', () => {
+  it("stops, even from within a tick", () => {
     const clock = new HandClock();
     let count = 0;
     const ticks = new Ticks({
@@ -216,7 +216,7 @@ describe('ticks', () => {
   });
 });
 
-it('a heartbeat is an occasion for who follows, its answer none for who leads, and all else that comes in is news', () => {
+it("classifies heartbeats, routine inputs and activity", () => {
   const message = (type: 'heartbeat' | 'heartbeatReply' | 'append') =>
     ({ type: 'message', from: 'a', message: { type } }) as Parameters<typeof occasionOf>[0];
   expect(occasionOf({ type: 'tick' })).toBe('routine');

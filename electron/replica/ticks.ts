@@ -1,17 +1,16 @@
 /**
- * When the core's time passes. It counts ticks of 20 ms, so that a lost leader is soon replaced and two nodes rarely ask
- * for votes at once. But to wake up for a tick costs a computer more than the tick does, and a laptop's battery pays for
- * it: while nothing but heartbeats passes between the nodes, the ticks from one to the next come together.
+ * Advances the Raft core's clock. Ticks are 20 ms, for fast failover and few split votes. Waking that often
+ * drains a laptop battery, so ticks are coalesced while nodes exchange only heartbeats.
  */
 import type { Input } from '../raft/types.ts';
 import type { Clock } from './stamps.ts';
 
-/** So long nothing may have happened before that. */
+/** Idle time before ticks are coalesced. */
 const QUIET_MS = 1_000;
 
 /**
- * What an input is to the time: news, a word of the leader that follows comes by anyway, or what else goes on for as long as a
- * shop has a leader. An answer to a heartbeat is no occasion for whoever leads: its own next heartbeat must not wait for one.
+ * Classifies an input as real activity (`news`), a heartbeat that wakes a follower anyway, or routine
+ * traffic. Heartbeat replies are routine, because the leader's next heartbeat must not depend on them.
  */
 export function occasionOf(input: Input): 'news' | 'heartbeat' | 'routine' {
   if (input.type === 'tick') return 'routine';
@@ -22,30 +21,30 @@ export function occasionOf(input: Input): 'news' | 'heartbeat' | 'routine' {
 
 export type TicksOptions = Readonly<{
   clock: Pick<Clock, 'monotonic' | 'every'>;
-  /** Ms. */
+  /** Tick length in ms. */
   tick: number;
-  /** Ms for which it does not matter that who follows hears nothing. */
+  /** How long in ms a follower can safely go without a heartbeat. */
   silence: number;
-  /** How many ticks may come together, since nothing is due sooner; 1: none may. */
+  /** How many ticks can be coalesced before anything is due. 1 disables coalescing. */
   calm: () => number;
-  /** So many have passed. */
+  /** Receives the number of elapsed ticks. */
   work: (ticks: number) => void;
-  /** Nothing has happened for a while, and nothing is due: called again and again for as long as that lasts. */
+  /** Called repeatedly while the node is idle. */
   rest?: () => void;
-  /** Told by how many ms each call of the clock comes late: so long the program was kept from what was due. */
+  /** Receives how late each timer call was, in ms. */
   late?: (ms: number) => void;
 }>;
 
 export class Ticks {
   readonly #options: TicksOptions;
-  /** How many come with a call of the clock. */
+  /** Ticks per timer call. */
   #together = 1;
-  /** How many come with its next one. */
+  /** Ticks in the next timer call. */
   #awaited = 1;
-  /** How many came since something happened. */
+  /** Ticks since the last activity. */
   #quiet = 0;
   #last = 0;
-  /** When the clock is to call next; Infinity once it was told how late that is. */
+  /** When the timer should fire next, or Infinity once its delay has been reported. */
   #due = Infinity;
   #end: (() => void) | null = null;
 
@@ -58,8 +57,8 @@ export class Ticks {
   }
 
   /**
-   * Something happened: from now on every tick counts, and what has passed of those that were to come together. They go on
-   * when they would have: were they to begin now, those of all who lost a leader would coincide, and split the votes.
+   * Stops coalescing and delivers the elapsed ticks. Keeps the tick phase: resetting it would synchronise all
+   * followers of a lost leader and split the vote.
    */
   stir(): void {
     this.#quiet = 0;
@@ -72,13 +71,13 @@ export class Ticks {
   }
 
   /**
-   * A heartbeat came in. What passed of the ticks that come together counts now, and the clock calls only if nothing
-   * more comes until shortly before that matters: who follows is woken by its leader's heartbeats, and not once more for each.
+   * Delivers the elapsed ticks and postpones the timer until just before a missing heartbeat would matter. An
+   * idle follower then wakes only for heartbeats.
    */
   awake(): void {
     if (this.#end === null || this.#together === 1) return;
     const { clock, tick, silence, calm } = this.#options;
-    // Somebody waits for an answer by now.
+    // A request has become pending.
     if (calm() === 1) return this.stir();
     const since = clock.monotonic() - this.#last;
     const owed = Math.min(Math.floor(since / tick), this.#awaited);
@@ -95,14 +94,14 @@ export class Ticks {
   }
 
   /**
-   * @param awaited how many ticks come with the first call
-   * @param passed ms that have gone by of the first of them
+   * @param nextBatch ticks in the first timer call
+   * @param passed ms already elapsed of the first tick
    */
   #pace(together: number, awaited = together, passed = 0): void {
     const { clock, tick, silence } = this.#options;
     const first = awaited * tick - passed;
     const now = clock.monotonic();
-    // Node gets round to what came in before it gets to its clocks: then this is where a hold-up is seen.
+    // Node may handle I/O before overdue timers, so a delay can first show here.
     if (now > this.#due) this.#tell(now);
     this.#end?.();
     this.#together = together;
@@ -111,7 +110,7 @@ export class Ticks {
     this.#due = now + first;
     this.#end = clock.every(first, () => {
       const called = clock.monotonic();
-      // This computer was away, and did not listen meanwhile.
+      // The system was asleep and could not receive heartbeats.
       const wasAway = called - this.#due > silence;
       this.#tell(called);
       if (first !== together * tick) this.#pace(together);
@@ -124,7 +123,7 @@ export class Ticks {
     this.#due = Infinity;
   }
 
-  /** However late it is called, as many pass as were to: time asleep is not time without a leader. */
+  /** Delivers only the scheduled ticks, however late: sleep must not count towards an election timeout. */
   #called(ticks: number): void {
     const { clock, tick, calm } = this.#options;
     this.#last = clock.monotonic();

@@ -19,8 +19,8 @@ const nearly = fc.record(
   { requiredKeys: ['type'] },
 );
 
-describe('what comes over a link', () => {
-  it('is a message or null, whatever it is', () => {
+describe("wire messages", () => {
+  it("parses any input to a message or null", () => {
     fc.assert(
       fc.property(fc.oneof(fc.anything({ withNullPrototype: true }), nearly), (value) => {
         const message = parseWire(value);
@@ -30,7 +30,7 @@ describe('what comes over a link', () => {
     );
   });
 
-  it('is what was sent', () => {
+  it("round-trips forwarded writes and their rejection", () => {
     const writes = commandLogs.map((commands) =>
       commands
         .slice(0, FORWARD_WRITES)
@@ -48,7 +48,7 @@ describe('what comes over a link', () => {
     );
   });
 
-  it('fits into a frame of 1 MiB, however long every text of it is', () => {
+  it("fits writes with maximum-length fields in a 1 MiB frame", () => {
     const wide = '😀';
     const command = {
       type: 'job.create' as const,
@@ -90,7 +90,7 @@ describe('what comes over a link', () => {
     expect(parseWire({ ...message, writes: Array.from({ length: 129 }, () => write) })).toBeNull();
   });
 
-  it.each([0, 32, 33, 60, 200])('does so with cancelled jobs that name %i prints each', (prints) => {
+  it.each([0, 32, 33, 60, 200])("fits job cancellations with %i prints each in a frame", (prints) => {
     const id = '😀'.repeat(64);
     const used = Array.from({ length: prints }, () => ({ print: id, usedMg: 1_000_000 }));
     const command = { type: 'job.cancel' as const, id, used };

@@ -1,11 +1,11 @@
-/** What replicas say to each other over a link: Raft's messages, forwarded writes, status and digests. */
+/** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
 import { Aside } from '../membership/asides.ts';
 import { parseRaftMessage } from '../links/messages.ts';
 import type { Message } from '../raft/types.ts';
 import { Key, LogCommand, type LogInput, Operator, type Proposal, SessionId } from './envelope.ts';
 
-/** One write under way to the leader; `attempt` tells its sendings apart. */
+/** A write forwarded to the leader. `attempt` distinguishes resends. */
 const Forwarded = z.object({
   seq: z.int().positive(),
   attempt: z.int().positive(),
@@ -18,24 +18,27 @@ export type Forwarded = Omit<z.output<typeof Forwarded>, 'command'> & Readonly<{
 
 const Refused = z.object({ seq: z.int().positive(), attempt: z.int().positive() });
 
-/** What the log holds of it: the sending's number does not belong there. */
+/** Converts a forwarded write to an entry body, without the attempt number. */
 export function runOf(session: string, { seq, low, command, key, operator }: Forwarded): Proposal {
   return { type: 'run', session, seq, low, command, key, operator };
 }
 
-/** Writes in one message: with every field as long as it may be, at four bytes a character, they fit into the links' largest frame. */
+/**
+ * Maximum writes per message. Fits the largest frame even with maximum-length fields at four bytes per
+ * character.
+ */
 export const FORWARD_WRITES = 80;
 
-/** A cancelled job may name 200 prints; with so many it is still shorter than the longest new job. */
+/** A job cancellation may list 200 prints. Up to this many, it is smaller than the largest `job.create`. */
 const SHORT_PRINTS = 32;
 
-/** Whether `FORWARD_WRITES` of its kind might not fit into a frame. */
+/** Whether `FORWARD_WRITES` such commands could overflow a frame. */
 const isLong = (command: LogInput): boolean =>
   command.type === 'batch' ||
   (command.type === 'activity.undo' && Array.isArray(command.id)) ||
   (command.type === 'job.cancel' && (command.used?.length ?? 0) > SHORT_PRINTS);
 
-/** The writes in their order, so many at once as surely fit into one message; a long one goes by itself. */
+/** Splits writes, in order, into groups that fit one message. A large write is sent alone. */
 export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwarded[]> {
   let writes: Forwarded[] = [];
   for (const write of due) {
@@ -50,44 +53,44 @@ export function* inMessages(due: readonly Forwarded[]): Generator<readonly Forwa
   if (writes.length > 0) yield writes;
 }
 
-/** As many are told to whoever connects. */
+/** Number of checkpoints sent to a newly connected peer. */
 export const TOLD_CHECKPOINTS = 16;
 
 const Checkpoint = z.object({ index: z.int().positive(), digest: z.string().regex(/^[0-9a-f]{64}$/) });
 
 const Wire = z.discriminatedUnion('type', [
-  /** Please append an opening of this session of mine. */
+  /** Asks the leader to open the sender's session. */
   z.object({ type: z.literal('open'), session: SessionId }),
   z.object({
     type: z.literal('forward'),
     session: SessionId,
     writes: z.array(Forwarded).min(1).max(FORWARD_WRITES),
   }),
-  /** These sendings were not appended, for certain. */
+  /** These attempts were definitely not appended. */
   z.object({
     type: z.literal('refused'),
     session: SessionId,
     writes: z.array(Refused).min(1).max(FORWARD_WRITES),
   }),
-  /** How this replica is; told to every peer with each change, and now and then (`news.ts`). */
+  /** The sender's status. Sent to all peers on change and periodically. */
   z.object({
     type: z.literal('status'),
     applied: z.int().nonnegative(),
     last: z.int().nonnegative(),
-    /** Its disk has forgotten something that it has not got back yet. */
+    /** The sender has lost log data and not yet recovered it. */
     damaged: z.boolean(),
-    /** It holds committed entries that the leader lacks, and takes no others. */
+    /** The sender has committed entries that the leader lacks, and accepts no others. */
     forked: z.boolean(),
-    /** Its disk does not finish a write. */
+    /** The sender's disk is stalled. */
     stalled: z.boolean(),
-    /** The newest rules that its program knows. */
+    /** The highest rules version the sender supports. */
     rules: z.int().positive(),
-    /** What its clock says, for people only. */
+    /** The sender's wall clock, for display only. */
     wall: z.number(),
-    /** It does not know the same of the receiver, and wants to be told. */
+    /** Requests the receiver's status in reply. */
     asks: z.boolean().optional(),
   }),
-  /** What its state amounted to (`agreement.ts`), oldest first; `all` that it can tell, or a further one. */
+  /** State digests, oldest first. With `all` they replace those sent earlier; otherwise they add to them. */
   z.object({
     type: z.literal('digest'),
     checkpoints: z.array(Checkpoint).max(TOLD_CHECKPOINTS),
@@ -104,12 +107,12 @@ export type WireMessage =
 
 export type Of<T extends WireMessage['type']> = Extract<WireMessage, { type: T }>;
 
-/** What a node answers that did not append these. */
+/** Builds the reply for forwarded writes that were not appended. */
 export function refusalOf({ session, writes }: Of<'forward'>): Of<'refused'> {
   return { type: 'refused', session, writes: writes.map(({ seq, attempt }) => ({ seq, attempt })) };
 }
 
-/** A decoded frame as a message, or null if it is none. */
+/** Validates a decoded frame. Returns null if it is not a valid message. */
 export function parseWire(value: unknown): WireMessage | null {
   if (isRaft(value)) {
     const message = parseRaftMessage(value.message);

@@ -10,7 +10,7 @@ const peer = (match: number, fields: Partial<Progress> = {}): Progress => ({
   ...fields,
 });
 
-/** A leader that votes alone, with these learners; its clock and its view are the test's. */
+/** A single-voter leader with the given learners, a fake clock and a fake core view. */
 function lone(learners: Record<string, Progress>, voters = ['a'], role: CoreView['role'] = 'leader') {
   const world = { now: 0, learners, told: [] as number[] };
   const view = () =>
@@ -25,8 +25,8 @@ function lone(learners: Record<string, Progress>, voters = ['a'], role: CoreView
   return { world, witness, hold };
 }
 
-describe('an acknowledgement of a voter that votes alone', () => {
-  it('waits until a learner has it on disk too, in the order of the log', () => {
+describe("LearnerAckGate", () => {
+  it("releases in log order once a learner has the entry on disk", () => {
     const { world, witness, hold } = lone({ b: peer(4), c: peer(1) });
     hold(4);
     hold(5);
@@ -40,7 +40,7 @@ describe('an acknowledgement of a voter that votes alone', () => {
     expect(world.told).toEqual([4, 5, 6]);
   });
 
-  it('waits for half a second at most', () => {
+  it("waits at most half a second", () => {
     const { world, witness, hold } = lone({ b: peer(4) });
     hold(5);
     world.now = WITNESS_MS - 1;
@@ -51,7 +51,7 @@ describe('an acknowledgement of a voter that votes alone', () => {
     expect(world.told).toEqual([5]);
   });
 
-  it('waits no longer once the learner is gone', () => {
+  it("releases when the learner is gone", () => {
     const { world, witness, hold } = lone({ b: peer(4) });
     hold(5);
     world.learners = {};
@@ -61,11 +61,11 @@ describe('an acknowledgement of a voter that votes alone', () => {
 
   it.each([
     ['no learner', lone({})],
-    ['a learner that is silent', lone({ b: peer(4, { silentTicks: 25 }) })],
-    ['a learner that is still brought up to date', lone({ b: peer(0, { state: 'snapshot' }) })],
-    ['a majority of several disks', lone({ d: peer(4) }, ['a', 'b', 'c'])],
+    ['an unresponsive learner', lone({ b: peer(4, { silentTicks: 25 }) })],
+    ['a learner that is receiving a snapshot', lone({ b: peer(0, { state: 'snapshot' }) })],
+    ['several voters', lone({ d: peer(4) }, ['a', 'b', 'c'])],
     ['another leader', lone({ b: peer(4) }, ['a'], 'follower')],
-  ])('waits for nobody where there is %s', (_, { world, hold }) => {
+  ])("does not wait with %s", (_, { world, hold }) => {
     hold(5);
     expect(world.told).toEqual([5]);
   });

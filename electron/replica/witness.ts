@@ -1,13 +1,11 @@
 /**
- * A shop with one voter acknowledges what is on a single disk. Where a learner is there, it is a second one: the
- * acknowledgement waits for its disk too, for a moment. A learner's word decides nothing; its copy may be all
- * that is left one day.
+ * Briefly delays acknowledgements in a single-voter shop until a learner has the entry on disk too. The
+ * learner does not affect commitment, but its copy survives the loss of the voter's disk.
  */
 import type { CoreView, Index } from '../raft/types.ts';
 
-/** How long an acknowledgement waits at most. */
 export const WITNESS_MS = 500;
-/** A learner that was silent for this many ticks is not waited for. */
+/** Learners silent for this many ticks are ignored. */
 const FRESH_TICKS = 25;
 
 type Held = Readonly<{ index: Index; until: number; release: () => void }>;
@@ -23,14 +21,17 @@ export class Witness {
     this.#now = now;
   }
 
-  /** Calls `release` once entry `index` is on a learner's disk too, or at once where there is none to wait for. */
+  /**
+   * Calls `release` once entry `index` is on a learner's disk, or immediately if there is no learner to wait
+   * for.
+   */
   hold(index: Index, release: () => void): void {
     const match = witnessed(this.#view());
     if (match === null || match >= index) return release();
     this.#held.push({ index, until: this.#now() + WITNESS_MS, release });
   }
 
-  /** To be called when a peer may have acknowledged something, and now and then. */
+  /** Call periodically, and whenever a peer may have acknowledged entries. */
   look(): void {
     if (this.#held.length === 0) return;
     const match = witnessed(this.#view()) ?? Infinity;
@@ -42,7 +43,7 @@ export class Witness {
   }
 }
 
-/** How far the furthest learner that is there has it on disk; null: nobody is to be waited for. */
+/** Highest match index among responsive learners, or null if there is no need to wait. */
 function witnessed({ id, role, configuration, progress }: CoreView): Index | null {
   const { voters, outgoing, learners } = configuration;
   if (role !== 'leader' || outgoing.length > 0 || voters.length !== 1 || voters[0] !== id) return null;

@@ -1,6 +1,6 @@
 /**
- * One way of checking everything this room writes as a JSON object. The rule belongs to no format
- * version, so that a newer file can be told from a damaged one.
+ * The checksum used for all JSON objects in storage. It is independent of the format version, so that a newer
+ * file can be told from a corrupt one.
  */
 import { hash } from 'node:crypto';
 
@@ -14,7 +14,9 @@ export function seal<T extends Fields>(fields: T): T & { readonly crc: string } 
   return { ...fields, crc: checksum(JSON.stringify(fields)) };
 }
 
-/** Parses a sealed object; null if it is not JSON, not an object, or its checksum does not fit. */
+/**
+ * Returns the fields without `crc`, or null if the text is not a JSON object or the checksum does not match.
+ */
 export function unseal(text: string): Fields | null {
   let parsed: unknown;
   try {

@@ -29,7 +29,7 @@ async function shopOf(count: number): Promise<string> {
 }
 
 describe('a torn tail', () => {
-  it('is cut, wherever the last line was torn (edge case 33)', async () => {
+  it("is truncated at any offset in the last line", async () => {
     const directory = await shopOf(3);
     const [file] = await segments(directory);
     const whole = await readFile(file!);
@@ -39,7 +39,7 @@ describe('a torn tail', () => {
       const found = await inspect(directory);
       expect(found.findings).toEqual([]);
       expect(found.entries).toEqual(entries(1, 2, 1));
-      // Opening reads it the same way, cuts it and goes on; a sample is enough, the rule is one.
+      // Opening uses the same scan, so a sample of offsets is enough.
       if (size % 16 !== 0) continue;
       const opened = await using(directory, (storage) => appendEach(storage, entries(3, 3, 2)));
       expect(opened).toMatchObject({ damaged: false, entries: entries(1, 2, 1) });
@@ -49,14 +49,14 @@ describe('a torn tail', () => {
     }
   });
 
-  it('in the very first line leaves an empty directory', async () => {
+  it("in the first line leaves an empty log", async () => {
     const directory = await shopOf(1);
     const [file] = await segments(directory);
     await truncate(file!, 20);
     expect(await using(directory)).toMatchObject({ entries: [], damaged: false, hardState: hard(0) });
   });
 
-  it('in any but the last segment is damage', async () => {
+  it("counts as damage in any segment but the last", async () => {
     const directory = await shopOf(40);
     const [file] = await segments(directory);
     await truncate(file!, (await stat(file!)).size - 5);
@@ -67,7 +67,7 @@ describe('a torn tail', () => {
 });
 
 describe('a flipped bit', () => {
-  it('is never taken for what was written (edge case 33)', async () => {
+  it("is always detected", async () => {
     const directory = await shopOf(6);
     const [file] = await segments(directory);
     const whole = await readFile(file!);
@@ -84,7 +84,7 @@ describe('a flipped bit', () => {
     }
   });
 
-  it('costs what lies behind it, and the directory opens again', async () => {
+  it("loses the entries from that line on, but the directory still opens", async () => {
     const pristine = await shopOf(6);
     const [original] = await segments(pristine);
     const truth = entries(1, 6, 1);
@@ -110,7 +110,7 @@ describe('a flipped bit', () => {
     }
   });
 
-  it('in the last line break does not pass for a torn tail', async () => {
+  it("in the final line break is not mistaken for a torn tail", async () => {
     const directory = await shopOf(3);
     const [file] = await segments(directory);
     await flip(file!, (await stat(file!)).size - 1, 4);
@@ -120,7 +120,7 @@ describe('a flipped bit', () => {
 });
 
 describe('damage', () => {
-  it('leaves a copy, a sentence, and a mark that stays until it is healed', async () => {
+  it("leaves a copy, a message and a marker that stays until healed", async () => {
     const directory = await shopOf(60);
     const [, second] = await segments(directory);
     const evidence = await readFile(second!).then(async () => {
@@ -138,7 +138,7 @@ describe('damage', () => {
     expect(await using(directory)).toMatchObject({ damaged: false, findings: [] });
   });
 
-  it('keeps the newest term and vote, which lie behind it', async () => {
+  it("keeps the latest term and vote from later lines", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 50, 1));
@@ -152,7 +152,7 @@ describe('damage', () => {
     expect((await using(directory)).hardState).toMatchObject({ term: 9, vote: 'c' });
   });
 
-  it('is a segment that is missing in the middle', async () => {
+  it("includes a missing middle segment", async () => {
     const directory = await shopOf(60);
     const [, second] = await segments(directory);
     await rm(second!);
@@ -162,7 +162,7 @@ describe('damage', () => {
     expect(await using(directory)).toEqual(opened);
   });
 
-  it('is a first segment that is missing without a snapshot', async () => {
+  it("includes a missing first segment if there is no snapshot", async () => {
     const directory = await shopOf(60);
     await rm((await segments(directory))[0]!);
     const opened = await using(directory, (storage) => appendEach(storage, entries(1, 2, 5)));
@@ -170,7 +170,7 @@ describe('damage', () => {
     expect((await using(directory)).entries).toEqual(entries(1, 2, 5));
   });
 
-  it('survives being repaired only halfway', async () => {
+  it("is still repaired after a crash during the repair", async () => {
     const pristine = await shopOf(60);
     await flip((await segments(pristine))[1]!, 300, 1);
     const before = await segments(pristine);
@@ -178,7 +178,7 @@ describe('damage', () => {
     await cp(pristine, finished, { recursive: true });
     const expected = await using(finished);
     const fresh = (await segments(finished)).at(-1)!;
-    // The crash came after the new last segment, the cut one, and each of those moved away.
+    // Crash after writing the new segment, after truncating the damaged one, and after each move.
     for (let moved = 0; moved < before.length - 1; moved += 1) {
       const directory = await emptyDirectory();
       await cp(pristine, directory, { recursive: true });
@@ -197,7 +197,7 @@ describe('damage', () => {
     }
   });
 
-  it('of term and vote is told as such, and nothing is touched', async () => {
+  it("to the term and vote throws VoteLostError and changes nothing", async () => {
     const directory = await shopOf(3);
     const [file] = await segments(directory);
     await flip(file!, (await stat(file!)).size - 20, 1);
@@ -207,14 +207,14 @@ describe('damage', () => {
     expect(await contents(directory)).toEqual(before);
   });
 
-  it('is a log that is gone while its snapshot is there', async () => {
+  it("throws VoteLostError if there is a snapshot but no log", async () => {
     const directory = await shopOf(3);
     await using(directory, (storage) => takeSnapshot(storage, meta(3, 1)));
     await rm(join(directory, 'log'), { recursive: true });
     await expect(openStorage(directory, small)).rejects.toThrow(VoteLostError);
   });
 
-  it('of the codes in the mark costs nothing but them', async () => {
+  it("to the codes in the marker loses only the codes", async () => {
     const known = { code: 'damaged', params: { path: '/data' } };
     const newer = { code: 'hums', params: { where: { code: 'attic', params: {} } } };
     const why = async (whys: unknown) => {
@@ -235,15 +235,15 @@ describe('damage', () => {
       expect(await why(none)).toEqual([undefined, undefined, undefined]);
   });
 
-  it('of the mark itself is a mark', async () => {
+  it("to the marker itself still counts as a marker", async () => {
     const directory = await shopOf(3);
     await writeFile(join(directory, 'damaged.json'), '{"format":');
     expect(await using(directory)).toMatchObject({ damaged: true, entries: entries(1, 3, 1) });
   });
 });
 
-describe('damage of snapshots', () => {
-  it('falls back to the one before where a crash left it, and to the log', async () => {
+describe("a damaged snapshot", () => {
+  it("falls back to a leftover older snapshot and the log", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 20, 1));
@@ -266,7 +266,7 @@ describe('damage of snapshots', () => {
     expect(await using(directory)).toMatchObject({ damaged: true, snapshot: meta(10, 1) });
   });
 
-  it('leaves a log that starts at 1', async () => {
+  it("falls back to a log that starts at index 1", async () => {
     const directory = await shopOf(5);
     await using(directory, (storage) => takeSnapshot(storage, meta(3, 1)));
     await flip(join(directory, 'snapshots', '3-1.snap'), 5, 1);
@@ -277,7 +277,7 @@ describe('damage of snapshots', () => {
     });
   });
 
-  it('leaves nothing but term and vote where the log was dropped', async () => {
+  it("leaves only the term and vote if the log was compacted", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 60, 6));
@@ -291,7 +291,7 @@ describe('damage of snapshots', () => {
   });
 });
 
-describe('files of a newer program', () => {
+describe("files from a newer version", () => {
   const cases: readonly (readonly [string, (directory: string) => Promise<void>])[] = [
     [
       'a log line',
@@ -310,11 +310,11 @@ describe('files of a newer program', () => {
       },
     ],
     [
-      'the mark of damage',
+      'the damage marker',
       (directory) => writeFile(join(directory, 'damaged.json'), JSON.stringify(seal({ format: 2 }))),
     ],
   ];
-  it.each(cases)('are refused with a sentence and left alone: %s', async (_name, write) => {
+  it.each(cases)("are rejected and left unchanged: %s", async (_name, write) => {
     const directory = await shopOf(3);
     await write(directory);
     const before = await contents(directory);
@@ -324,8 +324,8 @@ describe('files of a newer program', () => {
   });
 });
 
-describe('a place that cannot be used', () => {
-  it('gives one sentence', async () => {
+describe("an unusable path", () => {
+  it("throws a readable error", async () => {
     const directory = await emptyDirectory();
     await writeFile(join(directory, 'file'), '');
     const opening = openStorage(join(directory, 'file', 'data'), small);

@@ -1,6 +1,6 @@
 /**
- * What happens when acknowledged data is found damaged: a durable mark, a copy for whoever wants to
- * look into it, and a log that goes on behind what is intact. See docs/architecture.md, "Opening it".
+ * Recovery from damage to acknowledged data: writes a durable marker, keeps a copy for diagnosis, and
+ * continues the log after its intact prefix.
  */
 import { copyFile, readFile, rename } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -30,30 +30,30 @@ export type Found = Readonly<{
   snapshots: SnapshotScan;
   hardState: HardState;
   entries: readonly Entry[];
-  /** Of the last entry, or of the snapshot where no entry follows it; 0 in an empty directory. */
+  /** Index of the last entry, or of the snapshot if no entry follows it; 0 if empty. */
   lastIndex: Index;
-  /** The log on disk does not lead to the snapshot: what follows that starts it afresh. */
+  /** The log on disk does not connect to the snapshot, so the next append resets it. */
   superseded: boolean;
-  /** Damage that was found now. */
+  /** Damage found by this inspection. */
   findings: readonly Trouble[];
-  /** Findings of an earlier damage that has not healed; null if there is none. */
+  /** Earlier damage that has not been healed; null if there is no marker. */
   marked: readonly TroubleSaid[] | null;
 }>;
 
 const MARK_FORMAT = 1;
-/** A disk that goes on failing must not make the mark grow for ever. */
+/** Bounds the marker's size on a disk that keeps failing. */
 const MAX_FINDINGS = 50;
 
 const mark = z.object({
   format: z.literal(MARK_FORMAT),
-  /** In English, as every version can tell them. */
+  /** English messages, which any version can display. */
   findings: z.array(z.string()),
-  /** The same for any language, where it was a version that knows how. */
+  /** The same errors as translatable codes, if available. */
   whys: z.array(Coded.nullable().catch(null)).catch([]),
 });
 
 /**
- * The findings of the durable mark; null if there is no mark. A mark that cannot be read is a mark.
+ * Returns the errors in the damage marker, or null if there is none. An unreadable marker still counts.
  * @throws NewerFormatError
  */
 export async function readMark(directory: string): Promise<readonly TroubleSaid[] | null> {
@@ -70,7 +70,7 @@ export async function readMark(directory: string): Promise<readonly TroubleSaid[
   return findings.map((message, n) => ({ message, why: whys[n] ?? undefined }));
 }
 
-/** Marks the directory durably: what was acknowledged here may be lost. A mark that is there is replaced. */
+/** Durably records that acknowledged data may be lost, replacing any existing marker. */
 export async function writeMark(directory: string, findings: readonly TroubleSaid[]): Promise<void> {
   const last = findings.slice(-MAX_FINDINGS);
   const fields = {
@@ -81,15 +81,15 @@ export async function writeMark(directory: string, findings: readonly TroubleSai
   await writeAtomically(layout(directory).mark, JSON.stringify(seal(fields)));
 }
 
-/** Removes the mark durably. */
+/** Durably removes the marker. */
 export async function removeMark(directory: string): Promise<void> {
   if (await removeFile(layout(directory).mark)) await fsyncDirectory(directory);
 }
 
 /**
- * Marks the directory, keeps what is damaged under `damaged/`, and makes the log legal again. The
- * order of steps matters: after a crash between any two of them the next opening finds the mark, and
- * either the same damage or a legal log, and always the newest term and vote in the last line.
+ * Writes the marker, moves damaged files to `damaged/` and makes the log valid again. The order matters:
+ * after a crash between any two steps, the next open finds the marker, either the same damage or a valid log,
+ * and the latest term and vote in the last line.
  */
 export async function repair(directory: string, found: Found): Promise<void> {
   const { scan, snapshots, hardState } = found;
@@ -103,7 +103,7 @@ export async function repair(directory: string, found: Found): Promise<void> {
   await writeMark(directory, [...(found.marked ?? []), ...kept]);
   await makeDirectory(places.damaged);
 
-  // Nothing may stand incomplete before the line that is added now.
+  // No torn line may precede the one written next.
   if (scan.damage === null) await tidyLog(places.log, scan);
   const document = toDocument(number, hardState, found.lastIndex + 1, [], {
     reset: found.lastIndex === (snapshots.newest?.meta.index ?? 0),

@@ -1,4 +1,3 @@
-/** What earlier versions wrote is read, and what is written is read back. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
@@ -12,26 +11,26 @@ const configuration = { voters: ['a', 'b'], outgoing: ['a'], learners: ['c'] };
 const entry = { index: 1, term: 3, payload: { kind: 'configuration', configuration, data: 'x' } };
 
 describe('a configuration', () => {
-  it('is kept with the voters of before', () => {
+  it("round-trips with its outgoing voters", () => {
     expect(readLine(line(entry))).toMatchObject({ entries: [entry] });
   });
 });
 
-describe('that others vote', () => {
-  it.each([hardState, { ...hardState, othersVote: true as const }])('is kept: %o', (written) => {
+describe("othersVote", () => {
+  it.each([hardState, { ...hardState, othersVote: true as const }])("round-trips: %o", (written) => {
     const text = toLine(toDocument(1, written, 1, []));
     expect(readLine(text)).toMatchObject({ hardState: written });
     expect((readLine(text) as { hardState: object }).hardState).toEqual(written);
   });
 
-  it('is true or absent: anything else is damage', () => {
+  it("counts as damage unless it is true or absent", () => {
     const fields = unseal(toLine(toDocument(1, hardState, 1, [])));
     expect(readLine(JSON.stringify(seal({ ...fields })))).not.toBe('damaged');
     expect(readLine(JSON.stringify(seal({ ...fields, others: false })))).toBe('damaged');
   });
 });
 
-describe('the lines of an append', () => {
+describe("toDocuments", () => {
   const plain = fc.constantFrom('"', '\\', 'a', ' ', '~', '/');
   const strange = fc.constantFrom('\n', '\u001f', '\u007f', '\u0085', '\u2028', '\ud800', 'é', '🖨');
   const text = fc.oneof(fc.string({ unit: plain }), fc.string({ unit: fc.oneof(plain, strange) }));
@@ -42,7 +41,7 @@ describe('the lines of an append', () => {
   const numbered = (payloads: readonly Payload[]) =>
     payloads.map((payload, n): Entry => ({ index: 7 + n, term: 3, payload }));
 
-  it('are the JSON of a sealed document, with the JSON of its entries as a string', () => {
+  it("produces checksummed documents with the entries as a JSON string", () => {
     fc.assert(
       fc.property(fc.array(payload), text, (payloads, vote) => {
         const entries = numbered(payloads);
@@ -58,7 +57,7 @@ describe('the lines of an append', () => {
     );
   });
 
-  it('hold every entry once and in order, however long they are and however much is escaped', () => {
+  it("keeps every entry once and in order, regardless of size and escaping", () => {
     const long = fc
       .tuple(fc.oneof(plain, strange), fc.nat(140_000))
       .map(([unit, times]): Payload => ({ kind: 'command', data: unit.repeat(times) }));

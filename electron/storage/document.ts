@@ -1,7 +1,6 @@
 /**
- * The log's documents: one line of a segment file each, one (rarely several) per group commit. See
- * docs/architecture.md, "The log on disk". Entries lie in a string because NeDB refuses `.` and a
- * leading `$` in field names, and users choose names.
+ * Log documents. Each is one line of a segment file, and a group commit usually writes one. Entries are
+ * stored as a JSON string because NeDB rejects field names containing `.` or starting with `$`.
  */
 import { z } from 'zod';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
@@ -37,26 +36,26 @@ const fields = z.object({
   term: index,
   vote: node.nullable(),
   commit: index,
-  /** Others than this node vote in the newest configuration. */
+  /** The latest configuration has other voters. */
   others: z.literal(true).optional(),
   es: z.string(),
   v: z.literal(LOG_FORMAT),
-  /** The log starts afresh here: what it holds before belongs to a history that a snapshot replaced. */
+  /** The log restarts here; a snapshot has replaced all earlier entries. */
   reset: z.literal(true).optional(),
-  /** The write before this one, where numbers in between were lost to damage. */
+  /** Number of the previous write, if those in between were lost to damage. */
   prev: index.optional(),
 });
 
-/** What NeDB's datafile holds, but for the checksum. */
+/** A stored document without its checksum. */
 type Document = Readonly<z.infer<typeof fields>>;
 
-/** An entry, or that there is one which nobody asks for: a snapshot covers it and what follows it. */
+/** An entry, or a placeholder for one left unparsed because a snapshot covers it. */
 export type Held = Entry | 'covered';
 
 /** A document as stored in NeDB. */
 export type LogDocument = Document & Readonly<{ crc: string }>;
 
-/** What a line says. */
+/** A decoded document. */
 export type Write = Readonly<{
   number: number;
   previous: number;
@@ -72,13 +71,13 @@ export const snapshotMeta: z.ZodType<SnapshotMeta> = z.object({
   configuration,
 });
 
-/** A write number as it stands in `_id` and in file names: sorts as text as it does as a number. */
+/** Zero-pads a write number for `_id` and file names, so that it sorts correctly as text. */
 export const padded = (number: number): string => String(number).padStart(16, '0');
 
-/** NeDB takes these, raw, for ends of lines; JSON leaves them as they are within a string. */
+/** NeDB treats these as line breaks, but `JSON.stringify` does not escape them. */
 const LINE_ENDS = /[\u0085\u2028\u2029]/g;
 
-/** The same JSON on what NeDB, too, takes for one line. */
+/** Escapes the JSON so that NeDB reads it as one line. */
 export const escapeLineEnds = (json: string): string =>
   json.replace(LINE_ENDS, (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
@@ -145,9 +144,9 @@ function* serialiseInBatches(entries: readonly Entry[]): Generator<readonly stri
 }
 
 /**
- * Reads one line. `newer`: intact, but of a format this program does not know. `damaged`: anything
- * else that is not exactly what was written.
- * @param covered what comes before this index need not be read: a snapshot covers it
+ * Decodes one line. Returns `newer` if it is intact but in an unknown format, and `damaged` if it is
+ * otherwise invalid.
+ * @param covered snapshot index; entries before it need not be parsed
  */
 export function readLine(line: string, covered: Index = 0): Write | 'newer' | 'damaged' {
   const sealed = unseal(line);

@@ -1,57 +1,56 @@
-/** What can go wrong with a node's files. Every message is one sentence a shop's user can read. */
+/** Storage errors. Each message is one sentence suitable for showing to users. */
 import { messageOf } from '../../shared/contract/message-of.ts';
 import { Troubled, trouble } from '../../shared/contract/troubles.ts';
 
-/** Any failure of the data folder; `cause` is what the system or NeDB said. */
+/** Any failure of the data directory. `cause` is the underlying system or NeDB error. */
 export class StorageError extends Troubled {
   override name = 'StorageError';
 }
 
-/** Something on disk was written by a newer PrintRaft; nothing was touched. */
+/** A file was written by a newer version of PrintRaft. Nothing was modified. */
 export class NewerFormatError extends StorageError {
   override name = 'NewerFormatError';
 }
 
-/** Term and vote cannot be known any more, so this node must not come back under its id. */
+/** The term and vote are unrecoverable, so this node must not rejoin under the same id. */
 export class VoteLostError extends StorageError {
   override name = 'VoteLostError';
 }
 
-/** The system refuses writing to the data folder. */
+/** The data directory is not writable. */
 export class ReadOnlyError extends StorageError {
   override name = 'ReadOnlyError';
 }
 
-/** No room is left where the data folder lies. */
+/** The disk that holds the data directory is full. */
 export class FullError extends StorageError {
   override name = 'FullError';
 }
 
-/** A snapshot did not fit and was given up. Nothing is in doubt: the log goes on. */
+/** A snapshot did not fit on the disk and was aborted. The log is still usable. */
 export class SnapshotTooLargeError extends FullError {
   override name = 'SnapshotTooLargeError';
 }
 
-/** A snapshot's file is not what was written; the message says which one and what is wrong. */
+/** A snapshot file is corrupt. The message names the file and the problem. */
 export class DamagedSnapshotError extends StorageError {
   override name = 'DamagedSnapshotError';
 }
 
-/** Another process uses the data folder. */
+/** Another process is using the data directory. */
 export class LockedError extends StorageError {
   override name = 'LockedError';
 }
 
-/** The system's code of an error (`ENOENT`, …), or '' if it has none. */
+/** Returns the system error code, such as `ENOENT`, or '' if there is none. */
 export function errorCode(error: unknown): string {
   if (!(error instanceof Error) || !('code' in error)) return '';
   return typeof error.code === 'string' ? error.code : '';
 }
 
-/** Whether the system said that no room is left. */
 export const isFull = (error: unknown): boolean => ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
 
-/** Turns whatever was thrown while doing something in `directory` into a `StorageError`. */
+/** Wraps an error from an operation on `directory` in a `StorageError`. */
 export function toStorageError(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
   if (isFull(cause)) return new FullError(trouble('full', { directory }), { cause });

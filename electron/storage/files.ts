@@ -1,4 +1,4 @@
-/** Small file operations that are complete only once they would survive a power failure. */
+/** File helpers whose changes survive a power failure. */
 import { mkdir, open, readFile, readdir, rename, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from './errors.ts';
@@ -24,18 +24,18 @@ export async function fsyncFile(path: string): Promise<void> {
   }
 }
 
-/** Of a file with secrets: its user reads and writes it, nobody else. Windows goes by the folder instead. */
+/** Owner-only permissions for files with secrets. Windows uses the folder's ACL instead. */
 export const SECRET_MODE = 0o600;
 
 /**
- * Replaces or creates a file so that after a crash either the old or the new contents are there.
- * @param mode its rights from the first byte on, such as `SECRET_MODE`; without one, what the user's umask leaves.
+ * Creates or replaces a file so that a crash leaves either the old or the new contents.
+ * @param mode permissions set before any data is written, such as `SECRET_MODE`; the umask applies by default
  */
 export async function writeAtomically(path: string, data: string | Uint8Array, mode?: number): Promise<void> {
   const temporary = `${path}.tmp`;
   const handle = await open(temporary, 'w', mode);
   try {
-    // One that a crash left behind keeps the rights it had.
+    // A temporary file left by a crash would keep its old permissions.
     if (mode !== undefined) await handle.chmod(mode);
     await handle.writeFile(data);
     await handle.sync();
@@ -46,7 +46,7 @@ export async function writeAtomically(path: string, data: string | Uint8Array, m
   await fsyncDirectory(dirname(path));
 }
 
-/** Cuts a file to its first `bytes` bytes, durably. */
+/** Durably truncates a file to `bytes`. */
 export async function cutFile(path: string, bytes: number): Promise<void> {
   const handle = await open(path, 'r+');
   try {
@@ -68,11 +68,11 @@ export async function removeFile(path: string): Promise<boolean> {
   }
 }
 
-/** Creates a directory and what is missing above it, durably. */
+/** Durably creates a directory and any missing parents. */
 export async function makeDirectory(directory: string): Promise<void> {
   const first = await mkdir(directory, { recursive: true });
   if (first === undefined) return;
-  // `first` is the topmost that was created: its name, and each below it, must be durable.
+  // `first` is the topmost new directory. Sync the parent of each new one.
   for (let made = directory; ; made = dirname(made)) {
     await fsyncDirectory(dirname(made));
     if (made === first || made === dirname(made)) return;
@@ -109,7 +109,7 @@ export async function fileSize(path: string): Promise<number | null> {
   }
 }
 
-/** Where everything lies below a node's data directory. */
+/** Paths inside a node's data directory. */
 export const layout = (directory: string) => ({
   log: join(directory, 'log'),
   snapshots: join(directory, 'snapshots'),

@@ -22,7 +22,7 @@ import {
 
 const FINDING = trouble('diverged');
 
-/** Many segments and a snapshot in the middle of them. */
+/** Creates several segments with a snapshot in the middle. */
 async function shopDirectory(): Promise<string> {
   const directory = await emptyDirectory();
   await using(directory, async (storage) => {
@@ -38,7 +38,7 @@ async function shopDirectory(): Promise<string> {
   return directory;
 }
 
-it('nothing is left but term and vote, and the mark that everything has to come back', async () => {
+it("leaves only the term, the vote and a damage marker", async () => {
   const directory = await shopDirectory();
   expect(await forgottenAt(directory)).toBeNull();
   await forgetRecords(directory, FINDING);
@@ -50,7 +50,7 @@ it('nothing is left but term and vote, and the mark that everything has to come 
   expect(opened.findings).toMatchObject([{ message: told }]);
 });
 
-it('what was there is kept, whole', async () => {
+it("preserves the old files unchanged", async () => {
   const directory = await shopDirectory();
   const before = [
     ...(await contents(join(directory, 'log'))),
@@ -61,7 +61,7 @@ it('what was there is kept, whole', async () => {
   expect([...kept.values()].sort()).toEqual(before.map(([, text]) => text).sort());
 });
 
-it('it is filled anew, from the first entry or from a snapshot, and heals', async () => {
+it("can be refilled from index 1 or from a snapshot, then healed", async () => {
   const directory = await shopDirectory();
   await forgetRecords(directory, FINDING);
   await using(directory, (storage) => appendEach(storage, entries(1, 5, 3)));
@@ -83,23 +83,23 @@ it('it is filled anew, from the first entry or from a snapshot, and heals', asyn
   });
 });
 
-it('only what was put aside last is kept: it may happen again and again', async () => {
+it("keeps only the most recent quarantine", async () => {
   const directory = await shopDirectory();
   await forgetRecords(directory, FINDING);
   await using(directory, (storage) => appendEach(storage, entries(1, 3, 5)));
   await forgetRecords(directory, FINDING);
   const kept = await readdir(join(directory, 'diverged'));
-  // What the first forgetting began, and went on with.
+  // The segment started by the first quarantine.
   expect(kept).toHaveLength(1);
   expect((await using(directory)).hardState).toEqual(hard(5, 'a'));
   expect(await snapshotFiles(directory)).toEqual([]);
   expect(await segments(directory)).toHaveLength(1);
 });
 
-it('refuses where term and vote cannot be read, and touches nothing', async () => {
+it("throws and changes nothing if the term and vote are unreadable", async () => {
   const directory = await shopDirectory();
   const last = (await segments(directory)).at(-1) ?? '';
-  // In its last line.
+  // Corrupt the last line.
   await flip(last, (await stat(last)).size - 40, 1);
   const before = await contents(directory);
   await expect(forgetRecords(directory, FINDING)).rejects.toThrow(VoteLostError);

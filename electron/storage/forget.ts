@@ -1,4 +1,4 @@
-/** What happens to records that are whole, but known to be wrong. */
+/** Quarantines data that is intact on disk but known to be wrong. */
 import { type Trouble, trouble, troubleSaid } from '../../shared/contract/troubles.ts';
 import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -11,11 +11,10 @@ import { segmentPath } from './log-scan.ts';
 import { tidyLog } from './tidy-log.ts';
 
 /**
- * Puts a closed data directory's log and snapshots aside and marks it as damaged, so that it is filled anew by the
- * others. Term and vote stay: a vote that was cast is cast. Only what was put aside last is kept.
- *
- * After a crash between any two steps the directory opens, with the mark, either to what it held or to nothing.
- * @param finding what people are told of it
+ * Moves the log and snapshots of a closed data directory to `diverged/` and marks it as damaged, so that
+ * peers refill it. The term and vote are kept to prevent voting twice. Any earlier quarantine is replaced.
+ * After a crash between any two steps, the directory opens with the marker and either its old data or none.
+ * @param reason shown to the user
  * @throws StorageError
  */
 export async function forgetRecords(directory: string, finding: Trouble): Promise<void> {
@@ -26,7 +25,7 @@ export async function forgetRecords(directory: string, finding: Trouble): Promis
   }
 }
 
-/** When records were last forgotten here, epoch ms; null: never. */
+/** Time of the last quarantine in epoch ms, or null if there was none. */
 export async function forgottenAt(directory: string): Promise<number | null> {
   const aside = await stat(layout(directory).diverged).catch(() => null);
   return aside?.mtimeMs ?? null;
@@ -53,11 +52,11 @@ async function forget(directory: string, finding: Trouble): Promise<void> {
   await rm(places.diverged, { recursive: true, force: true });
   await mkdir(places.diverged);
   await fsyncDirectory(directory);
-  // An older snapshot that was removed must not come back once the newest has gone.
+  // A deleted older snapshot must not reappear after the newest is moved.
   await fsyncDirectory(places.snapshots);
   const aside = async (from: string, name: string) => {
     await rename(join(from, name), join(places.diverged, name));
-    // The oldest first, each on its own: what is left of a log must follow on.
+    // Move oldest first and sync each move, so that the remaining log stays contiguous.
     await fsyncDirectory(places.diverged);
     await fsyncDirectory(from);
   };

@@ -1,4 +1,4 @@
-/** A disk that takes no more: a limit on file sizes makes writes fail in the middle, as a full disk does. */
+/** Simulates a full disk with a file size limit, which also fails writes partway through. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
@@ -8,16 +8,16 @@ import { appendEach, emptyDirectory, entries, using } from './storage.fixture.ts
 
 const FILLER = fileURLToPath(new URL('./testing/fill-disk.ts', import.meta.url));
 
-it('ends in one sentence, stops the store, and loses nothing acknowledged (edge case 33)', async () => {
+it("reports a full disk, stops writing and loses no acknowledged entry", async () => {
   const directory = await emptyDirectory();
-  // 64 blocks of 512 bytes per file, while a segment would hold more. The signal would end the process.
+  // Limit files to 64 blocks of 512 bytes, less than a segment. SIGXFSZ would kill the process.
   const limited = `trap '' XFSZ; ulimit -f 64; exec "$0" --import tsx "$1" "$2"`;
   const child = spawn('sh', ['-c', limited, process.execPath, FILLER, directory], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = once(child, 'exit');
   const said = (await text(child.stdout)).trimEnd().split('\n');
-  // Until then the lock is held by a process that is there.
+  // The lock is held until the process exits.
   await ended;
   const [acknowledged, sentence, afterwards] = said;
   expect(Number(acknowledged)).toBeGreaterThan(3);

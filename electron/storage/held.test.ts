@@ -3,8 +3,8 @@ import { retryWhileHeld } from './held.ts';
 
 const failure = (code: string) => Object.assign(new Error(code), { code });
 
-describe('replacing a file', () => {
-  it('waits on Windows until it is let go', async () => {
+describe("retryWhileLocked", () => {
+  it("retries on Windows until the file is released", async () => {
     const replace = vi.fn<() => Promise<void>>().mockResolvedValue();
     replace.mockRejectedValueOnce(failure('EPERM')).mockRejectedValueOnce(failure('EBUSY'));
     await retryWhileHeld(replace, 'win32');

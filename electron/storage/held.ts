@@ -1,11 +1,14 @@
-/** Windows lets nobody rename over a file that another holds open: a virus scanner, or whoever reads it just then. */
+/** Windows cannot rename over a file that another process, such as a virus scanner, has open. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from './errors.ts';
 
 const HELD = ['EPERM', 'EBUSY', 'EACCES'];
 const ATTEMPTS = 10;
 
-/** Does `replace`; on Windows again, for about a second, while its file is held. Rejects as the last attempt did. */
+/**
+ * Runs `replace`, retrying on Windows for about a second while the file is locked. Rejects with the last
+ * error.
+ */
 export async function retryWhileHeld<T>(
   replace: () => Promise<T>,
   platform: NodeJS.Platform = process.platform,

@@ -1,4 +1,4 @@
-/** Looks at a whole data directory and says what is in it. Changes nothing, whatever it finds. */
+/** Reports the contents of a data directory and any damage, without modifying it. */
 import { trouble } from '../../shared/contract/troubles.ts';
 import { readMark, type Found } from './damage.ts';
 import { VoteLostError } from './errors.ts';
@@ -27,7 +27,7 @@ export async function inspect(directory: string): Promise<Found> {
   if (missing) findings.push(trouble('entriesMissing', { directory: places.log }));
   const lastIndex = (newest?.index ?? 0) + entries.length;
   const stated = scan.hardState ?? { term: 0, vote: null, commit: 0 };
-  // The commit index is a hint, written before what it counts may be: it never exceeds what is here.
+  // The stored commit index is a hint and may be ahead of the stored entries, so clamp it.
   const commit = Math.max(newest?.index ?? 0, Math.min(stated.commit, lastIndex));
   return {
     scan,

@@ -1,4 +1,4 @@
-/** Real processes, killed with -9 while they write; then, too, with everything unsynced taken away. */
+/** Kills real processes with SIGKILL while they write, with and without discarding unsynced data. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -17,12 +17,12 @@ const RECORDER = new URL('../testing/unsynced.mjs', import.meta.url).href;
 
 type Append = Extract<Report, { kind: 'append' }>;
 
-/** What was acknowledged: the term of each entry, and the newest hard state. */
+/** The acknowledged state: each entry's term and the latest hard state. */
 class Acknowledged {
   terms: Term[] = [];
   hard: { term: Term; vote: string | null } = { term: 0, vote: null };
   snapshot: Index = 0;
-  /** Begun and neither acknowledged nor denied. */
+  /** The append in flight, if any. */
   open: Append | null = null;
 
   take(report: Report): void {
@@ -39,7 +39,7 @@ class Acknowledged {
   }
 }
 
-/** Runs the loop until `count` writes are acknowledged, kills it, and returns all that it said. */
+/** Runs the append loop until `count` writes are acknowledged, kills it and returns its reports. */
 async function killAfter(directory: string, count: number, journal: string | null): Promise<Report[]> {
   const recorder = journal === null ? [] : ['--import', RECORDER];
   const child = spawn(process.execPath, [...recorder, '--import', 'tsx', LOOP, directory, String(count)], {
@@ -53,12 +53,12 @@ async function killAfter(directory: string, count: number, journal: string | nul
     reports.push(report);
     if (reports.filter((said) => said.kind === 'append' && said.done).length >= count) child.kill('SIGKILL');
   }
-  // Until then the lock is held by a process that is there.
+  // The lock is held until the process exits.
   await ended;
   return reports;
 }
 
-/** Opens what is left, compares it, and takes it as what is known from now on. */
+/** Checks the recovered state against `acknowledged`, then makes it the new baseline. */
 async function verify(directory: string, acknowledged: Acknowledged): Promise<void> {
   const storage = await openStorage(directory, { segmentBytes: 16 * 1024 });
   const { snapshot, entries, hardState, damaged, findings } = storage.opened;
@@ -76,7 +76,7 @@ async function verify(directory: string, acknowledged: Acknowledged): Promise<vo
   const { open } = acknowledged;
   const found = [...acknowledged.terms.slice(0, covered), ...entries.map(({ term }) => term)];
   const isAcknowledged = JSON.stringify(found) === JSON.stringify(acknowledged.terms);
-  // The write that was under way may be there in whole, in part, or not at all; nothing else may differ.
+  // The in-flight write may be complete, partial or absent. Nothing else may differ.
   if (!isAcknowledged) {
     expect(open).not.toBeNull();
     const count = found.length - (open!.firstIndex - 1);
@@ -97,7 +97,7 @@ async function verify(directory: string, acknowledged: Acknowledged): Promise<vo
   acknowledged.open = null;
 }
 
-it('a killed process loses nothing that it acknowledged', async () => {
+it("a killed process loses no acknowledged write", async () => {
   const directory = await emptyDirectory();
   const acknowledged = new Acknowledged();
   for (const count of [1, 17, 40, 90, 150]) {
@@ -107,7 +107,7 @@ it('a killed process loses nothing that it acknowledged', async () => {
   expect(acknowledged.terms.length).toBeGreaterThan(500);
 });
 
-it('nor does a machine that loses its power', async () => {
+it("a power cut loses no acknowledged write", async () => {
   const base = await emptyDirectory();
   const [directory, journal] = [join(base, 'data'), join(base, 'journal')];
   const acknowledged = new Acknowledged();
@@ -121,6 +121,6 @@ it('nor does a machine that loses its power', async () => {
     await verify(directory, acknowledged);
   }
   expect(acknowledged.terms.length).toBeGreaterThan(500);
-  // The knife was sharp: it found something to take away.
+  // Make sure that the simulated power cuts discarded something.
   expect(shortened + undone).toBeGreaterThan(0);
 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { GATHERED_BYTES, LineWriter } from './line-writer.ts';
 
-/** What reaches a disk that takes its time to look at the bytes. */
+/** Writes to a sink that reads its buffer only after a delay. */
 async function written(slices: readonly (readonly string[])[]) {
   const [pieces, memory] = [[] as Buffer[], new Set<ArrayBufferLike>()];
   const writer = new LineWriter(async (bytes) => {
@@ -23,7 +23,7 @@ async function expectWhole(slices: readonly (readonly string[])[]): Promise<void
   expect(sha256).toBe(hash('sha256', text));
 }
 
-it('writes lines of any length and any letters, and tells their hash', async () => {
+it("writes lines of any length and characters and returns their hash", async () => {
   const times = fc.oneof(fc.nat(3), fc.nat(GATHERED_BYTES / 2));
   const line = fc
     .tuple(fc.constantFrom('a', 'ü', '€', '🖨', '\ud800'), times)
@@ -34,7 +34,7 @@ it('writes lines of any length and any letters, and tells their hash', async () 
 });
 
 it.each([0, 1, 2, 3, 4, 5])(
-  'cuts no line short that just fits, or just does not (%i bytes before it)',
+  "does not truncate a line at the buffer boundary (offset %i)",
   async (n) => {
     const longest = Math.floor(GATHERED_BYTES / 3);
     for (const length of [longest - 1, longest, longest + 1])
@@ -42,7 +42,7 @@ it.each([0, 1, 2, 3, 4, 5])(
   },
 );
 
-it('takes one buffer and two or three writes a megabyte for a long history, however it is sliced', async () => {
+it("reuses one buffer and makes at most three writes per megabyte", async () => {
   const megabytes = 30;
   const segment = 'x'.repeat(2 ** 20 / 32);
   const { pieces, memory } = await written(Array.from({ length: 32 * megabytes }, () => [segment]));
@@ -50,8 +50,8 @@ it('takes one buffer and two or three writes a megabyte for a long history, howe
   expect(pieces.length).toBeLessThanOrEqual(3 * megabytes);
 });
 
-it('fails as the disk does, whenever it comes to write', async () => {
-  const full = new Error('no room');
+it("propagates write errors", async () => {
+  const full = new Error('disk full');
   const failing = () => new LineWriter(() => Promise.reject(full));
   await expect(failing().add(['x'.repeat(GATHERED_BYTES)])).rejects.toBe(full);
   await expect(failing().add(Array.from({ length: GATHERED_BYTES }, () => 'x'))).rejects.toBe(full);

@@ -1,12 +1,12 @@
 /**
- * Lines of text on their way into a file, gathered in one buffer that is used again and again. A long history makes a snapshot of
- * tens of megabytes: a text and a buffer of their own for each slice would have the system hand out all of that twice, page by page.
+ * Writes lines through one reusable buffer. Snapshots can reach tens of megabytes, and a new string and
+ * buffer per slice would allocate all of that twice.
  */
 import { createHash } from 'node:crypto';
 
-/** What goes to the disk at a time, at most: each write wakes another thread. */
+/** Large, because each write is a round trip to the thread pool. */
 export const GATHERED_BYTES = 512 * 1024;
-/** Of UTF-8 for one UTF-16 code unit. */
+/** Maximum UTF-8 bytes per UTF-16 code unit. */
 const MOST_BYTES = 3;
 const NEWLINE = 0x0a;
 
@@ -14,16 +14,16 @@ export class LineWriter {
   readonly #write: (bytes: Uint8Array) => Promise<void>;
   readonly #hash = createHash('sha256');
   readonly #buffer = Buffer.allocUnsafeSlow(GATHERED_BYTES);
-  /** How much of the buffer is filled, and how much of that the hash has seen. */
+  /** Bytes of the buffer that are filled, and that have been hashed. */
   #used = 0;
   #hashed = 0;
 
-  /** @param write appends to the file; the bytes are others once it has resolved. What it rejects with, the methods do. */
+  /** @param write appends to the file. The buffer is reused once it resolves, and its errors propagate. */
   constructor(write: (bytes: Uint8Array) => Promise<void>) {
     this.#write = write;
   }
 
-  /** Adds lines, each with an end behind it. One call at a time. */
+  /** Appends lines, each followed by a newline. Calls must not overlap. */
   async add(lines: readonly string[]): Promise<void> {
     for (const line of lines) {
       const most = MOST_BYTES * line.length + 1;
@@ -32,11 +32,11 @@ export class LineWriter {
       else this.#used += this.#buffer.write(line, this.#used);
       this.#buffer[this.#used++] = NEWLINE;
     }
-    // Slice by slice: a whole buffer at once would hold the event loop for longer.
+    // Hash each slice now; hashing a full buffer would block the event loop for longer.
     this.#hashGathered();
   }
 
-  /** Writes what is left; gives the SHA-256 of all that was written, in hexadecimal. */
+  /** Flushes and returns the hex SHA-256 of everything written. */
   async end(): Promise<string> {
     await this.#flush();
     return this.#hash.digest('hex');

@@ -13,7 +13,7 @@ import { emptyDirectory } from './storage.fixture.ts';
 
 const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url));
 
-/** Processes that all try for the lock at the same moment; each says what came of it. */
+/** Spawns processes that race for the lock and report the result. */
 function holders(directory: string, count: number) {
   return Array.from({ length: count }, () => {
     const child = spawn(process.execPath, ['--import', 'tsx', HOLDER, directory], {
@@ -25,8 +25,8 @@ function holders(directory: string, count: number) {
   });
 }
 
-describe('the lock of a data directory', () => {
-  it('keeps everybody else out until it is released (edge case 36)', async () => {
+describe("lockDirectory", () => {
+  it("is exclusive until released", async () => {
     const directory = join(await emptyDirectory(), 'new');
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(directory)).rejects.toThrow(LockedError);
@@ -37,7 +37,7 @@ describe('the lock of a data directory', () => {
     await again.release();
   });
 
-  it('goes to exactly one of several processes, also when it is taken over from a dead one', async () => {
+  it("has exactly one winner among racing processes, including when the holder died", async () => {
     const directory = await emptyDirectory();
     for (let round = 0; round < 2; round += 1) {
       const contenders = holders(directory, 4);
@@ -54,22 +54,22 @@ describe('the lock of a data directory', () => {
     }
     const lock = await lockDirectory(directory);
     await lock.release();
-    // Nothing piles up.
+    // Old lock files are removed.
     expect((await readdir(directory)).filter((name) => name.startsWith('lock'))).toHaveLength(1);
   });
 
   it.each([
     [
-      'of another boot',
+      'from an earlier boot',
       async () => ({ pid: process.pid, boot: 'another', start: await startTime(process.pid) }),
     ],
     [
-      'of a process number that is used again',
+      'whose pid was reused',
       async () => ({ pid: process.pid, boot: await bootId(), start: '1' }),
     ],
-    ['of a process that is gone', async () => ({ pid: 2 ** 22 + 1, boot: await bootId(), start: '1' })],
-    ['cut by a power failure', () => Promise.resolve('')],
-  ])('is taken over from one %s', async (_name, left) => {
+    ['of a dead process', async () => ({ pid: 2 ** 22 + 1, boot: await bootId(), start: '1' })],
+    ['truncated by a power failure', () => Promise.resolve('')],
+  ])("takes over a stale lock %s", async (_name, left) => {
     const directory = await emptyDirectory();
     await writeFile(join(directory, 'lock-7'), JSON.stringify(await left()));
     const lock = await lockDirectory(directory);
@@ -77,17 +77,17 @@ describe('the lock of a data directory', () => {
     await lock.release();
   });
 
-  it('says in a sentence that the directory cannot be used', async () => {
+  it("throws StorageError if the directory is unusable", async () => {
     const directory = await emptyDirectory();
     await writeFile(join(directory, 'file'), '');
     await expect(lockDirectory(join(directory, 'file', 'data'))).rejects.toThrow(StorageError);
   });
 });
 
-describe('the lock by pipe', () => {
-  it('keeps others out, names its holder, and is free after release', async () => {
+describe("lockPipe", () => {
+  it("is exclusive until released and names its holder", async () => {
     const directory = await emptyDirectory();
-    // A socket in the file system behaves as a named pipe does, as long as its holder lives.
+    // A Unix socket behaves like a named pipe while its holder is alive.
     const name = process.platform === 'win32' ? `\\\\.\\pipe\\${process.pid}` : join(directory, 'pipe');
     const lock = await lockPipe('D', name);
     await expect(lockPipe('D', name)).rejects.toThrow(

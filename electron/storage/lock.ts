@@ -18,9 +18,9 @@ type Holder = z.infer<typeof holder>;
 const NAME = /^lock-(\d{1,15})$/;
 
 /**
- * Locks a directory, which is created if it is missing, for this process. What a dead process or an
- * earlier boot left behind is taken over.
- * @throws LockedError naming the process that holds it; StorageError
+ * Locks a directory for this process, creating it if needed. Takes over stale locks from dead processes and
+ * earlier boots.
+ * @throws LockedError naming the holder, or another StorageError
  */
 export async function lockDirectory(directory: string): Promise<Lock> {
   try {
@@ -33,9 +33,9 @@ export async function lockDirectory(directory: string): Promise<Lock> {
 }
 
 /**
- * The lock is the file with the highest number. Taking over creates the next number, which only one
- * of several processes can do, with its contents in it from the first moment. The highest is never
- * removed, only marked as released: so nobody who looked earlier can take a number that had its turn.
+ * The lock is the highest-numbered lock file. A process acquires it by hard-linking the next number, which is
+ * atomic and has one winner. The highest file is never deleted, only marked as released, so a process with an
+ * outdated listing cannot win with an old number.
  */
 async function lockByFile(directory: string): Promise<Lock> {
   const me = await myself();
@@ -50,7 +50,7 @@ async function lockByFile(directory: string): Promise<Lock> {
       if (!(await createdBy(() => link(temporary, path)))) continue;
       const present = await numbers(directory);
       if (present.some((number) => number > mine)) {
-        // The number was removed by somebody who is further; look again.
+        // This number was free only because a later holder deleted it. Retry.
         await removeFile(path);
         continue;
       }
@@ -75,7 +75,7 @@ async function release(directory: string, path: string): Promise<void> {
 async function assertFree(directory: string, path: string): Promise<void> {
   const text = await readTextFile(path);
   const found = text === null ? null : read(text);
-  // Released, or cut by a power failure: a living process's file is whole from the first moment.
+  // Released, or truncated by a power failure. A live holder's file is always complete.
   if (found === null) return;
   if (found.boot !== (await bootId()) || found.start !== (await startTime(found.pid))) return;
   throw new LockedError(trouble('locked', { directory, pid: found.pid }));

@@ -1,6 +1,6 @@
 /**
- * Reads the log raw, before NeDB sees it, and changes nothing: NeDB drops bad lines in silence and
- * rewrites the file, which would take the evidence away. See docs/architecture.md, "Opening it".
+ * A read-only integrity scan of the log. It must run before NeDB loads a file, because NeDB silently drops
+ * bad lines and rewrites the file, destroying the evidence.
  */
 import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
 import { readFile } from 'node:fs/promises';
@@ -22,37 +22,37 @@ export type SegmentInfo = {
   documents: number;
   /** Up to the end of the last intact line. */
   bytes: number;
-  /** No entry in it lies above this index. */
+  /** Upper bound of the entry indexes in the segment. */
   maxIndex: Index;
 };
 
-/** Where something is in `file` that nobody wrote; what is intact before it ends at byte `offset`. */
+/** Corruption in `file`. The intact prefix ends at byte `offset`. */
 export type LogDamage = Readonly<{ file: string; offset: number; reason: Trouble }>;
 
 export type LogScan = Readonly<{
-  /** All segments, oldest first; what they tell of themselves ends at the damage. */
+  /** All segments, oldest first. Their counts stop at the damage. */
   segments: readonly SegmentInfo[];
   log: Replayed;
-  /** As the very last line says. Null: there is none, or it cannot be trusted. */
+  /** From the last line; null if there is none or it is damaged. */
   hardState: HardState | null;
-  /** Of the last intact write before any damage; null if there is none. */
+  /** Number of the last intact write before any damage; null if there is none. */
   lastWrite: number | null;
-  /** No write and no file has a higher number. */
+  /** Highest write number in any line or file name. */
   highestNumber: number;
-  /** Anything was ever written. */
+  /** Whether anything was ever written. */
   written: boolean;
   damage: LogDamage | null;
-  /** The last file ends in an incomplete line, from this byte on. */
+  /** Start of an incomplete line at the end of the last file. */
   torn: Readonly<{ file: string; offset: number }> | null;
 }>;
 
 const NEWLINE = 0x0a;
-/** Lines are checked in slices of about this many bytes, so that the event loop is not held. */
+/** The scan yields to the event loop after about this many bytes. */
 const SLICE_BYTES = 256 * 1024;
 
 /**
- * @param covered what comes before this index need not be read: a snapshot covers it
- * @throws NewerFormatError if any line was written by a newer program
+ * @param covered snapshot index; entries before it need not be parsed
+ * @throws NewerFormatError if any line was written by a newer version
  */
 export async function scanLog(directory: string, covered: Index = 0): Promise<LogScan> {
   const names = (await listDirectory(directory)).filter((name) => /^\d{16}\.db$/.test(name)).sort();
@@ -134,7 +134,7 @@ class Scan implements LogScan {
       this.#damaged(segment, start, trouble('endsInLine'));
       return;
     }
-    // A crash leaves a line's beginning. A whole line and one byte more is a line break gone bad.
+    // A crash leaves a prefix of a line. A complete line plus one byte means that the line break is corrupt.
     const write = readLine(data.toString('utf8', start, data.length - 1));
     if (write === 'newer' || readLine(data.toString('utf8', start)) === 'newer') throw newer(segment.path);
     if (write === 'damaged') {

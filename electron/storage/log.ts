@@ -1,4 +1,4 @@
-/** The log's segments: appends to the newest, begins another when it is full, drops the oldest. */
+/** The segmented log: appends to the newest segment, rolls over when it is full, and drops old ones. */
 import { trouble } from '../../shared/contract/troubles.ts';
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
 import { readDocument, toDocuments, toLine } from './document.ts';
@@ -16,7 +16,7 @@ export type LogState = Readonly<{
   lastIndex: Index;
   /** The number of the last write. */
   lastWrite: number;
-  /** It does not lead to the newest snapshot. */
+  /** The log does not connect to the latest snapshot. */
   superseded: boolean;
 }>;
 
@@ -28,7 +28,7 @@ export class Log {
   #open: Segment;
   #lastIndex: Index;
   #lastWrite: number;
-  /** A snapshot has come that this log may not lead to. */
+  /** A snapshot was received that the log may not connect to. */
   #superseded: boolean;
 
   private constructor(directory: string, segmentBytes: number, state: LogState, open: Segment) {
@@ -41,7 +41,7 @@ export class Log {
     this.#superseded = state.superseded;
   }
 
-  /** Goes on with the last segment while that is small (NeDB rewrites what it loads), else begins one. */
+  /** Reuses the last segment only if it is small, since NeDB rewrites each file it loads. */
   static async open(directory: string, segmentBytes: number, state: LogState): Promise<Log> {
     const last = state.segments.at(-1);
     const goesOn = last !== undefined && last.bytes <= segmentBytes / 8;
@@ -50,7 +50,7 @@ export class Log {
     return new Log(directory, segmentBytes, { ...state, segments }, await Segment.open(current.path));
   }
 
-  /** From now on a first entry behind the newest snapshot starts the log afresh (Raft §7). */
+  /** Makes the next append directly after the snapshot reset the log (Raft §7). */
   supersede(): void {
     this.#superseded = true;
   }
@@ -60,10 +60,10 @@ export class Log {
     const log = { lastIndex: this.#lastIndex, superseded: this.#superseded };
     const reset = startsAfresh(firstIndex, log, snapshot);
     if (firstIndex < 1 || (firstIndex > this.#lastIndex + 1 && !reset)) {
-      throw new StorageError(`The log ends at ${this.#lastIndex}: nothing can follow at ${firstIndex}.`);
+      throw new StorageError(`The log ends at ${this.#lastIndex}: cannot append at ${firstIndex}.`);
     }
     if (entries.some((entry, offset) => entry.index !== firstIndex + offset)) {
-      throw new StorageError(`The entries to append from ${firstIndex} on are not in sequence.`);
+      throw new StorageError(`The entries to append from ${firstIndex} are not contiguous.`);
     }
     const current = await this.#current();
     // Each document is synced before the next is written, so a power failure can only tear the last line.
@@ -79,8 +79,8 @@ export class Log {
   }
 
   /**
-   * Drops the oldest segments while nothing in them lies above `index` and something written follows
-   * them, which holds the newest term and vote.
+   * Drops the oldest segments that have no entry above `index`. Always keeps the last non-empty one, which
+   * holds the latest term and vote.
    */
   async dropThrough(index: Index): Promise<void> {
     for (;;) {
@@ -88,7 +88,7 @@ export class Log {
       if (oldest === undefined || next === undefined) return;
       if (oldest.maxIndex > index || next.documents === 0) return;
       await removeFile(oldest.path);
-      // Each on its own: a power failure must not bring back an older one without a newer one.
+      // Sync each deletion, so that a power failure cannot leave a gap between segments.
       await fsyncDirectory(dirname(oldest.path));
       this.#segments.shift();
     }

@@ -1,4 +1,4 @@
-/** Whatever a disk answers or flips: nothing that was acknowledged is lost or made up, and it is said in words. */
+/** Injects I/O errors and bit flips. Storage must report them, and never silently lose or invent data. */
 import { crashEverywhere, inNew, recordLife, type Recorded } from './testing/crash/everywhere.ts';
 import { describe, expect, it } from 'vitest';
 import { Random } from '../raft/testing/random.ts';
@@ -16,13 +16,13 @@ const STEPS = 14;
 /** Bytes between flips. */
 const EVERY = 7;
 
-/** `written`: every entry that was ever appended, as JSON; damage may bring back one that was replaced. */
+/** `written` has the JSON of every entry ever appended, since damage can revive an overwritten one. */
 type Truth = Readonly<{ opened: Omit<Opened, 'findings'>; written: ReadonlySet<string> }>;
 
 type Failing = Readonly<{ code: string; half: boolean }>;
 type Failed = Recorded & Readonly<{ attempt: string }>;
 
-/** A life in which the n-th change of a file fails, once. */
+/** Records a workload in which only the nth file operation fails. */
 async function failingLife(nth: number, { code, half }: Failing): Promise<Failed> {
   let left = nth;
   let failed = '';
@@ -31,32 +31,32 @@ async function failingLife(nth: number, { code, half }: Failing): Promise<Failed
     left -= 1;
     if (left !== 0) return null;
     failed = attempt;
-    return { error: Object.assign(new Error(`${code}: as the test wants it`), { code }), half };
+    return { error: Object.assign(new Error(`${code}: injected fault`), { code }), half };
   });
   return { ...recorded, attempt: failed };
 }
 
-describe('where a change of a file fails', () => {
+describe("a failing file operation", () => {
   it.each<Failing>([
     { code: 'EIO', half: false },
     { code: 'ENOSPC', half: false },
     { code: 'ENOSPC', half: true },
   ])(
-    'with $code (half of it done: $half), each in turn, the store says so, takes no more, and opens to what it had',
+    "with $code (partial write: $half) is reported and loses no acknowledged data",
     async (failing) => {
       let [failed, states] = [0, 0];
       for (let nth = 1; ; nth++) {
         const life = await failingLife(nth, failing);
         if (life.attempt === '') break;
         failed += 1;
-        if (!(life.failure instanceof Error)) throw new Error(`${life.attempt} failed, and nobody said so`);
+        if (!(life.failure instanceof Error)) throw new Error(`${life.attempt} failed without an error`);
         const said = `${life.failure.name}: ${life.failure.message}`;
-        // NeDB keeps to itself what a sync failed with.
+        // NeDB hides the error code of a failed sync.
         const isFull = failing.code === 'ENOSPC' && !life.attempt.startsWith('sync');
         expect(life.failure, `${life.attempt}: ${said}`).toBeInstanceOf(isFull ? FullError : StorageError);
         expect(said).toMatch(/^\w+: [A-Z].*\.$/s);
         expect(said).not.toContain('undefined');
-        // The disk is in order again; power may have failed meanwhile.
+        // The disk works again, possibly after a power failure.
         states += (await crashEverywhere(life, nth, life.trace.ops.length)).states;
       }
       console.info(
@@ -68,7 +68,7 @@ describe('where a change of a file fails', () => {
 });
 
 describe('a flipped bit', () => {
-  it('anywhere is found: nothing made up is shown, what is missing is said, term and vote are right or refused', async () => {
+  it("is always detected, invents no entries and never yields a wrong term or vote", async () => {
     const { whole, truth } = await fullDirectory();
     const random = new Random(SEED);
     const outcomes = { damaged: 0, voteLost: 0, unharmed: 0 };
@@ -85,7 +85,7 @@ describe('a flipped bit', () => {
     expect(outcomes.unharmed).toBe(0);
   });
 
-  it('is mended in an order that a crash may break anywhere', async () => {
+  it("is repaired safely despite a crash at any point", async () => {
     const { whole, truth } = await fullDirectory();
     const random = new Random(SEED);
     let states = 0;
@@ -115,7 +115,7 @@ describe('a flipped bit', () => {
   });
 });
 
-/** What a life ends with that holds a snapshot and entries behind it, and what opening it has to show. */
+/** Finds a workload that ends with a snapshot and later entries. Returns its files and expected state. */
 async function fullDirectory(): Promise<Readonly<{ whole: Files; truth: Truth }>> {
   for (let seed = 1; ; seed++) {
     const { trace, marks } = await recordLife(seed, STEPS);
@@ -128,10 +128,10 @@ async function fullDirectory(): Promise<Readonly<{ whole: Files; truth: Truth }>
   }
 }
 
-/** The files that hold what was acknowledged. */
+/** The log and snapshot files. */
 const counting = ({ files }: Files) => [...files].filter(([path]) => /^(log|snapshots)\//.test(path));
 
-/** Opens it, twice. @returns what came of it; fails where anything is shown that is not true */
+/** Opens the files twice and returns the outcome. Fails if storage returns incorrect data. */
 async function afterFlip(
   files: Files,
   truth: Truth,

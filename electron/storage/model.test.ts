@@ -1,4 +1,4 @@
-/** Random lives of a data directory against the simplest model of it. */
+/** Checks random operation sequences against a simple model. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../shared/testing/depth.ts';
@@ -7,7 +7,7 @@ import { openStorage } from './open.ts';
 import { emptyDirectory, meta, recordsOf, small, takeSnapshot } from './storage.fixture.ts';
 import type { Storage } from './types.ts';
 
-/** What must be there: all entries ever, and how far a snapshot covers them. */
+/** The expected entries, hard state and snapshot. */
 class Model {
   entries: Entry[] = [];
   hardState: HardState = { term: 0, vote: null, commit: 0 };
@@ -95,8 +95,8 @@ async function snapshot(
 }
 
 /**
- * A snapshot of another leader's history: the log is replaced, however long it was. Not `written`: a crash
- * may come before the write that follows it.
+ * Installs a snapshot from another leader, which replaces the whole log. Unless `written`, the follow-up
+ * write is skipped, as after a crash.
  */
 async function received(
   model: Model,
@@ -104,7 +104,7 @@ async function received(
   of: Extract<Step, { kind: 'received' }>,
 ): Promise<void> {
   const index = model.last + of.ahead;
-  // A node that takes a snapshot has written a term before: without one, its log is gone.
+  // A node persists a term before it receives a snapshot. A snapshot without one looks like a lost log.
   if (index <= model.covered || model.hardState.term === 0) return;
   const from = await openStorage(await emptyDirectory(), small);
   const term = Math.max(model.hardState.term, model.snapshot?.term ?? 0) + 1;
@@ -128,7 +128,7 @@ function check(model: Model, storage: Storage): void {
   expect(hardState).toEqual({ ...model.hardState, commit: Math.max(model.covered, model.hardState.commit) });
 }
 
-it('whatever was appended, truncated, compacted and received is there after every opening', async () => {
+it("matches the model after any appends, truncations, snapshots and reopens", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
       const directory = await emptyDirectory();

@@ -17,13 +17,13 @@ import {
 } from './storage.fixture.ts';
 
 describe('a data directory', () => {
-  it('is created, empty, where there is none', async () => {
+  it("is created empty if it does not exist", async () => {
     const directory = join(await emptyDirectory(), 'not', 'yet');
     const opened = await using(directory);
     expect(opened).toEqual({ hardState: hard(0), snapshot: null, entries: [], damaged: false, findings: [] });
   });
 
-  it('gives back term, vote, commit and entries of every kind', async () => {
+  it("restores the hard state and entries of every kind", async () => {
     const directory = await emptyDirectory();
     const list: Entry[] = [
       {
@@ -42,9 +42,9 @@ describe('a data directory', () => {
     expect(opened.hardState).toEqual(hard(2, 'node.$a', 2));
   });
 
-  it('keeps whatever a user types, through every opening', async () => {
+  it("preserves special characters across reopens", async () => {
     const directory = await emptyDirectory();
-    // NeDB takes some of these for ends of lines when it loads a file.
+    // NeDB treats some of these as line breaks when loading.
     const text = 'Ä\u0085\u2028\u2029\u000b\f\r\n\0"\\ 🖨 \ud800 $x.y';
     const list = entries(1, 3, 1, text);
     await using(directory, (storage) =>
@@ -57,7 +57,7 @@ describe('a data directory', () => {
     expect(opened.damaged).toBe(false);
   });
 
-  it('remembers a term and vote that came without entries', async () => {
+  it("persists a term and vote without entries", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 3, 1));
@@ -68,7 +68,7 @@ describe('a data directory', () => {
     expect(opened.entries).toEqual(entries(1, 3, 1));
   });
 
-  it('lets a later write override everything from its first index on', async () => {
+  it("overwrites entries from the first index of a later write", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -78,7 +78,7 @@ describe('a data directory', () => {
     expect((await using(directory)).entries).toEqual([...entries(1, 4, 1), ...entries(5, 5, 2)]);
   });
 
-  it('never claims a commit beyond the entries it holds', async () => {
+  it("clamps the commit index to the last entry", async () => {
     const directory = await emptyDirectory();
     await using(directory, (storage) =>
       storage.append({ hardState: hard(1, null, 99), firstIndex: 1, entries: entries(1, 3, 1) }),
@@ -86,7 +86,7 @@ describe('a data directory', () => {
     expect((await using(directory)).hardState.commit).toBe(3);
   });
 
-  it('lays a large append into several documents', async () => {
+  it("splits a large append into several documents", async () => {
     const directory = await emptyDirectory();
     const list = entries(1, 30, 1, 'y'.repeat(100_000));
     await using(
@@ -103,7 +103,7 @@ describe('a data directory', () => {
     expect((await using(directory)).entries).toEqual(list);
   });
 
-  it('refuses entries that leave a gap, and stops', async () => {
+  it("rejects an append that leaves a gap and stops writing", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 3, 1));
@@ -117,7 +117,7 @@ describe('a data directory', () => {
     expect((await using(directory)).entries).toEqual(entries(1, 3, 1));
   });
 
-  it('answers nothing after it was closed', async () => {
+  it("rejects writes after close", async () => {
     const storage = await openStorage(await emptyDirectory(), small);
     await storage.close();
     await expect(appendEach(storage, entries(1, 1, 1))).rejects.toThrow(/closed/);
@@ -125,14 +125,14 @@ describe('a data directory', () => {
 });
 
 describe('segments', () => {
-  it('follow each other when they are full, and are read in order', async () => {
+  it("roll over when full and are read in order", async () => {
     const directory = await emptyDirectory();
     await using(directory, (storage) => appendEach(storage, entries(1, 60, 1)));
     expect((await segments(directory)).length).toBeGreaterThan(3);
     expect((await using(directory)).entries).toEqual(entries(1, 60, 1));
   });
 
-  it('do not multiply by opening', async () => {
+  it("do not accumulate across reopens", async () => {
     const directory = await emptyDirectory();
     await using(directory, (storage) => appendEach(storage, entries(1, 1, 1)), {});
     for (let opening = 0; opening < 4; opening += 1) await using(directory, undefined, {});
@@ -158,7 +158,7 @@ describe('segments', () => {
     expect(opened.entries).toEqual(entries(41, 60, 1));
   });
 
-  it('leave the newest term and vote behind when a snapshot covers everything', async () => {
+  it("keep the latest term and vote when a snapshot covers the whole log", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 60, 4));
@@ -170,8 +170,8 @@ describe('segments', () => {
   });
 });
 
-describe('the log behind a snapshot', () => {
-  it('is discarded when it belongs to another history', async () => {
+describe("the log after a snapshot", () => {
+  it("is discarded if it conflicts with the snapshot", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 30, 1));
@@ -180,7 +180,7 @@ describe('the log behind a snapshot', () => {
     expect((await using(directory)).entries).toEqual([]);
   });
 
-  it('keeps what was appended after such a snapshot', async () => {
+  it("keeps entries appended after a conflicting snapshot", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 30, 1));
@@ -190,7 +190,7 @@ describe('the log behind a snapshot', () => {
     expect((await using(directory)).entries).toEqual(entries(21, 25, 3));
   });
 
-  it('may begin right behind a snapshot that lies beyond its end', async () => {
+  it("can continue from a snapshot beyond its end", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 5, 1));
@@ -202,7 +202,7 @@ describe('the log behind a snapshot', () => {
     expect(opened.entries).toEqual(entries(51, 53, 2));
   });
 
-  it('may begin right behind it after a crash that came before anything followed', async () => {
+  it("can continue from such a snapshot after a restart", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 5, 1));
@@ -216,8 +216,8 @@ describe('the log behind a snapshot', () => {
   });
 });
 
-describe('the reserve', () => {
-  it('holds the room of one segment, and is given up when there is too little', async () => {
+describe("the reserve file", () => {
+  it("is one segment in size and is released when space is low", async () => {
     const directory = await emptyDirectory();
     const reserve = join(directory, 'reserve');
     await using(directory);

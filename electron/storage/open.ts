@@ -1,4 +1,4 @@
-/** Opens a node's data directory. See docs/architecture.md, "Opening it". */
+/** Opens a node's data directory, repairing it if needed. */
 import { trouble } from '../../shared/contract/troubles.ts';
 import { repair, type Found } from './damage.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
@@ -15,16 +15,16 @@ import type { Storage } from './types.ts';
 export type StorageOptions = Readonly<{
   /** A segment is sealed once it holds this many bytes; the reserve has the same size. */
   segmentBytes?: number;
-  /** How much room is left where the directory lies; the operating system's answer if not given. */
+  /** Reports free disk space. Asks the operating system by default. */
   freeBytes?: FreeBytes;
 }>;
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 
 /**
- * Opens (or creates) a data directory. The caller holds its lock.
- * @throws StorageError; among them NewerFormatError and VoteLostError (nothing was touched),
- *   ReadOnlyError and FullError
+ * Opens or creates a data directory. The caller must hold its lock.
+ * @throws StorageError, including ReadOnlyError, FullError, NewerFormatError and VoteLostError. The last two
+ * leave the directory unchanged.
  */
 export async function openStorage(directory: string, options: StorageOptions = {}): Promise<Storage> {
   const segmentBytes = options.segmentBytes ?? SEGMENT_BYTES;
@@ -48,7 +48,7 @@ async function makeDirectories(directory: string): Promise<void> {
   await makeDirectory(places.snapshots);
 }
 
-/** Tries once more with the reserve given up: a quota may be full where the disk is not. */
+/** Releases the reserve and retries once if space runs out: a quota can be full even if the disk is not. */
 async function withReserve<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -72,7 +72,7 @@ async function start(
   const snapshot = newest?.meta ?? null;
   await tidySnapshots(places.snapshots, snapshot);
   const { scan, hardState, lastIndex, superseded, marked } = found;
-  // Empty files carry no write; one of the right name is made anew.
+  // Empty segments were deleted; `Log.open` creates a new one if needed.
   const segments = scan.segments.filter(({ documents }) => documents > 0);
   const state = { segments, lastIndex, lastWrite: scan.lastWrite ?? 0, superseded };
   const entries = await loadEntries(state, snapshot);

@@ -1,18 +1,18 @@
-/** A lock that the system gives back by itself when its holder ends: a named pipe, for Windows. */
+/** The Windows lock: a named pipe, which the system releases when its holder exits. */
 import { trouble } from '../../shared/contract/troubles.ts';
 import { createHash } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { errorCode, LockedError } from './errors.ts';
 
-/** The pipe that stands for a directory; Windows does not tell upper from lower case. */
+/** The pipe name for a directory. Windows paths are case-insensitive. */
 export async function pipeName(directory: string): Promise<string> {
   const path = (await realpath(directory)).toLowerCase();
   return `\\\\.\\pipe\\printraft-${createHash('sha256').update(path).digest('hex').slice(0, 32)}`;
 }
 
 /**
- * Holds the pipe `name` for `directory`; whoever connects is told the holder's process.
+ * Locks `directory` by listening on pipe `name`. Clients that connect receive the holder's pid.
  * @throws LockedError
  */
 export async function lockPipe(directory: string, name: string): Promise<{ release(): Promise<void> }> {
@@ -31,7 +31,7 @@ export async function lockPipe(directory: string, name: string): Promise<{ relea
       cause: error,
     });
   }
-  // The lock alone is no reason for the process to stay.
+  // The lock must not keep the process alive.
   server.unref();
   return { release: () => new Promise((resolve) => server.close(() => resolve())) };
 }

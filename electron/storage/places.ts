@@ -1,9 +1,9 @@
-/** Where a workstation's data lies, the same for the app and without a window. */
+/** Locates the data directory, for both the desktop app and headless nodes. */
 import { posix, win32 } from 'node:path';
 
 /**
- * The data directory: the flag, else `PRINTRAFT_DATA`, else the platform's place for an
- * application's data. Relative paths are returned as given.
+ * Uses the flag, then `PRINTRAFT_DATA`, then the platform's application data directory. Relative paths are
+ * returned unchanged.
  */
 export function dataDirectory(
   given: Readonly<{
@@ -25,7 +25,7 @@ export function dataDirectory(
     );
   }
   if (platform === 'darwin') return posix.join(home, 'Library', 'Application Support', 'PrintRaft');
-  // A relative path in it is invalid and ignored (XDG Base Directory Specification).
+  // The XDG Base Directory Specification says to ignore relative paths.
   const xdg = env.XDG_DATA_HOME;
   const base = xdg !== undefined && posix.isAbsolute(xdg) ? xdg : posix.join(home, '.local', 'share');
   return posix.join(base, 'printraft');

@@ -1,15 +1,15 @@
-/** Tells one process from any other that has or had the same number. */
+/** Identifies a process despite pid reuse. */
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
-/** The boot of the machine it runs in; '' where start times are dates and so say enough. */
+/** The Linux boot id; '' on other platforms, where start times are absolute. */
 export async function bootId(): Promise<string> {
   if (process.platform !== 'linux') return '';
   return (await readFile('/proc/sys/kernel/random/boot_id', 'utf8')).trim();
 }
 
-/** When a process started, as text to compare; null if there is no such process. */
+/** A process's start time as an opaque string, or null if it is not running. */
 export async function startTime(pid: number): Promise<string | null> {
   return process.platform === 'linux' ? startTicks(pid) : startDate(pid);
 }
@@ -22,9 +22,9 @@ async function startTicks(pid: number): Promise<string | null> {
   } catch {
     return null;
   }
-  // Field 2 is the command in parentheses and may hold anything; field 3 follows its last one.
+  // Field 2 is the command in parentheses and may contain anything, so split after the last `)`.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  // A zombie has ended: it holds no file any more.
+  // A zombie has exited and holds no files.
   return fields[0] === 'Z' ? null : (fields[19] ?? null);
 }
 
@@ -35,6 +35,6 @@ async function startDate(pid: number): Promise<string | null> {
     });
     return stdout.trim() === '' ? null : stdout.trim();
   } catch {
-    return null; // ps ends with 1 when there is no such process.
+    return null; // ps exits with 1 if there is no such process.
   }
 }

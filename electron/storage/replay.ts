@@ -1,11 +1,13 @@
-/** What the log says after a sequence of documents, and what is left of it behind a snapshot. */
+/** Rebuilds the log from its documents and reconciles it with a snapshot. */
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
 import type { Write, Held } from './document.ts';
 
 /** The entries after `base`; a log whose oldest segments were dropped starts at a base above 0. */
 export type Replayed = { base: Index | null; readonly entries: Held[] };
 
-/** A later document overrides everything from its first index on. False: it leaves a gap. */
+/**
+ * Applies a write, which replaces all entries from its first index. Returns false if it would leave a gap.
+ */
 export function replay(log: Replayed, write: Write): boolean {
   const follows = write.firstIndex - 1;
   if (log.base === null || write.reset || follows < log.base) {
@@ -19,8 +21,8 @@ export function replay(log: Replayed, write: Write): boolean {
 }
 
 /**
- * Whether a write starts the log afresh (Raft §7): it follows the newest snapshot, and the log before it does not lead
- * there, or may not, since the snapshot came from another node (`superseded`).
+ * Whether a write resets the log (Raft §7): it directly follows the snapshot, and the existing log either
+ * ends earlier or was `superseded` by a received snapshot.
  */
 export function startsAfresh(
   firstIndex: Index,
@@ -32,9 +34,9 @@ export function startsAfresh(
 }
 
 /**
- * The log that follows the snapshot (Raft §7). `missing`: something between the two is gone.
- * `superseded`: the log does not lead to the snapshot, which replaces all of it: it belongs to another
- * history, or ends before it.
+ * Returns the entries after the snapshot (Raft §7).
+ * `missing`: there is a gap between the snapshot and the log.
+ * `superseded`: the log conflicts with the snapshot or ends before it, and is discarded.
  */
 export function afterSnapshot(
   log: Replayed,

@@ -1,13 +1,13 @@
 /**
- * A file of one segment's size that does nothing but hold room. On a full disk it is given up, so
- * that the workstation can still start, take over a snapshot and drop what that covers.
+ * A file that reserves one segment's worth of disk space. It is deleted when the disk is full, so that the
+ * workstation can still start, receive a snapshot and compact its log.
  */
 import { randomBytes } from 'node:crypto';
 import { open, rename, statfs } from 'node:fs/promises';
 import { FullError, toStorageError } from './errors.ts';
 import { fileSize, fsyncDirectory, layout, removeFile } from './files.ts';
 
-/** Bytes that are free where a directory lies. */
+/** Returns the free bytes on a directory's file system. */
 export type FreeBytes = (directory: string) => Promise<number>;
 
 export const freeBytes: FreeBytes = async (directory) => {
@@ -15,14 +15,14 @@ export const freeBytes: FreeBytes = async (directory) => {
   return bavail * bsize;
 };
 
-/** Gives the reserve up; false if there was none. */
+/** Deletes the reserve. Returns false if there was none. */
 export async function releaseReserve(directory: string): Promise<boolean> {
   const released = await removeFile(layout(directory).reserve);
   if (released) await fsyncDirectory(directory);
   return released;
 }
 
-/** Makes the reserve if it is missing and leaves as much again free; else leaves things as they are. */
+/** Creates the reserve if it is missing and at least twice its size is free. */
 export async function keepReserve(directory: string, bytes: number, free: FreeBytes): Promise<void> {
   const path = layout(directory).reserve;
   if ((await fileSize(path)) === bytes || (await free(directory)) < 2 * bytes) return;
@@ -30,7 +30,7 @@ export async function keepReserve(directory: string, bytes: number, free: FreeBy
   try {
     const handle = await open(temporary, 'w');
     try {
-      // Real bytes, and none that a file system could compress away.
+      // Random bytes, so that the file system cannot compress them.
       const block = randomBytes(64 * 1024);
       for (let left = bytes; left > 0; left -= block.length) await handle.writeFile(block.subarray(0, left));
       await handle.sync();
@@ -40,7 +40,7 @@ export async function keepReserve(directory: string, bytes: number, free: FreeBy
     await rename(temporary, path);
     await fsyncDirectory(directory);
   } catch (error) {
-    // The room went to somebody else meanwhile; the log matters more.
+    // If the disk has filled up meanwhile, continue without a reserve.
     await removeFile(temporary);
     if (!(toStorageError(directory, error) instanceof FullError)) throw error;
   }

@@ -7,7 +7,7 @@ import { createSnapshotFile, readSnapshotFile } from './snapshot-file.ts';
 import { emptyDirectory, meta } from './storage.fixture.ts';
 
 const KB = 1024;
-/** What is read first. */
+/** Size of the first read. */
 const READ_BYTES = 128 * KB;
 const nothing = () => Promise.resolve();
 
@@ -23,7 +23,7 @@ async function read(path: string): Promise<readonly string[]> {
   return records;
 }
 
-it('gives back records of any length', async () => {
+it("round-trips records of any length", async () => {
   const path = join(await emptyDirectory(), 'snapshot');
   const length = fc.oneof(fc.nat(3), fc.nat(600 * KB));
   const record = fc.tuple(fc.constantFrom('a', 'ü'), length).map(([letter, times]) => letter.repeat(times));
@@ -36,7 +36,7 @@ it('gives back records of any length', async () => {
 });
 
 it.each([-2, -1, 0, 1, 2])(
-  'gives back a record that ends %i bytes from the end of a read',
+  "round-trips a record that ends %i bytes from a read boundary",
   async (offset) => {
     const path = join(await emptyDirectory(), 'snapshot');
     await write(path, []);
@@ -49,7 +49,7 @@ it.each([-2, -1, 0, 1, 2])(
   },
 );
 
-it('gives up a line that is longer than any of ours', async () => {
+it("rejects an oversized line", async () => {
   const path = join(await emptyDirectory(), 'snapshot');
   await write(path, ['x'.repeat(17 * KB * KB), 'and more']);
   await expect(read(path)).rejects.toThrow(DamagedSnapshotError);

@@ -1,6 +1,6 @@
 /**
- * A snapshot file: lines of text. The first is a sealed header, the last holds the SHA-256 of
- * everything before it, those between are the records. Written and read in slices.
+ * The snapshot file format: a checksummed header line, one line per record, and a trailer with the SHA-256 of
+ * everything before it. Files are written and read in slices.
  */
 import { type Trouble, trouble } from '../../shared/contract/troubles.ts';
 import { createHash } from 'node:crypto';
@@ -20,18 +20,18 @@ const MAX_SLICE_RECORDS = 500;
 const READ_BYTES = 128 * 1024;
 const CHUNK_BYTES = 128 * 1024;
 const NEWLINE = 0x0a;
-/** A received file may be anything: no line of ours comes near this. */
+/** Bounds memory use on untrusted files. Valid lines are far shorter. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 
-/** Of a file that was found whole: what it is a snapshot of, and the CRC-32 of all that its SHA-256 covers. */
+/** A verified file's metadata, and the CRC-32 of the bytes its SHA-256 covers. */
 export type Verified = Readonly<{ meta: SnapshotMeta; crc: number }>;
 
 const trailer = z.strictObject({ sha256: z.string(), records: z.int().min(0) });
 
 /**
  * Starts a snapshot file at `path`.
- * @param settle called with the finished, fsynced and closed file
- * @param discard called after closing when it is given up
+ * @param onCommit called once the file is complete, synced and closed
+ * @param onAbort called once an aborted file is closed
  */
 export async function createSnapshotFile(
   path: string,
@@ -47,7 +47,7 @@ export async function createSnapshotFile(
   return {
     async write(records) {
       if (records.some((record) => record.includes('\n'))) {
-        throw new StorageError('A snapshot record holds a line break.');
+        throw new StorageError('A snapshot record contains a line break.');
       }
       count += records.length;
       await file.add(records);
@@ -66,9 +66,9 @@ export async function createSnapshotFile(
 }
 
 /**
- * Yields the records in slices of at most 500 and throws at the end unless the checksum of the whole file is right; so
- * what was yielded counts only once all of it was.
- * @param crc where it was verified before: that it still has those bytes is seen in an eighth of the time
+ * Yields the records in slices of up to 500. The checksum is verified at the end, so they cannot be trusted
+ * until iteration completes.
+ * @param crc from an earlier verification; checking it is eight times faster than SHA-256
  * @throws DamagedSnapshotError, NewerFormatError
  */
 export async function* readSnapshotFile(path: string, crc?: number): AsyncGenerator<readonly string[], void> {
@@ -79,7 +79,7 @@ export async function* readSnapshotFile(path: string, crc?: number): AsyncGenera
   }
 }
 
-/** Reads the whole file in slices. Errors as `readSnapshotFile`. */
+/** Verifies the whole file in slices. Throws like `readSnapshotFile`. */
 export async function verifySnapshotFile(path: string): Promise<Verified> {
   const pieces = checked(path);
   for (;;) {
@@ -88,7 +88,7 @@ export async function verifySnapshotFile(path: string): Promise<Verified> {
   }
 }
 
-/** So much of the file as travels in one message; `done` with its last byte. Null: it has no such byte. */
+/** Reads one transfer chunk, with `done` set on the last. Returns null if `offset` is out of range. */
 export async function readFileChunk(path: string, offset: number): Promise<Chunk | null> {
   const handle = await open(path, 'r');
   try {
@@ -101,7 +101,7 @@ export async function readFileChunk(path: string, offset: number): Promise<Chunk
   }
 }
 
-/** The records' lines as they lie in the file, many in a piece; for the rest as `readSnapshotFile`. */
+/** Like `readSnapshotFile`, but yields raw blocks of record lines. */
 async function* checked(path: string, knownCrc?: number): AsyncGenerator<Buffer, Verified> {
   const hash = knownCrc === undefined ? createHash('sha256') : null;
   let crc = 0;
@@ -145,14 +145,14 @@ function header(path: string, line: Buffer): SnapshotMeta {
 
 type Piece = Readonly<{ bytes: Buffer; isLast: boolean }>;
 
-/** Whole lines, many in a piece, and at the end the file's last line by itself, without its end. */
+/** Yields blocks of complete lines, then the last line alone without its newline. */
 async function* lines(path: string): AsyncGenerator<Piece> {
   const handle = await open(path, 'r');
   try {
-    /** What may be the last line, and what may go on. */
+    /** The last complete line, which may be the trailer, and any partial line after it. */
     let held = Buffer.alloc(0);
     for (;;) {
-      // A long line is copied for every read, so reads grow a little with it.
+      // A long line is copied on every read, so grow the read size with it.
       const room = READ_BYTES + Math.floor(held.length / 8);
       const buffer = Buffer.allocUnsafe(held.length + room);
       held.copy(buffer);

@@ -29,7 +29,7 @@ import {
 import type { Storage } from './types.ts';
 
 describe('a snapshot', () => {
-  it('gives back its records in order, now and after opening again', async () => {
+  it("returns its records in order, before and after reopening", async () => {
     const directory = await emptyDirectory();
     const records = Array.from({ length: 2500 }, (_, number) => `{"n":${number},"name":"a\u2028.$ü"}`);
     await using(directory, async (storage) => {
@@ -44,7 +44,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it.runIf(process.platform === 'linux')('is closed once nobody reads on', async () => {
+  it.runIf(process.platform === 'linux')("closes its file when iteration stops early", async () => {
     const directory = await emptyDirectory();
     const openFiles = async () =>
       (
@@ -62,7 +62,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('of an empty state has no records; without a snapshot there are none either', async () => {
+  it("yields no records if it is empty or absent", async () => {
     await using(await emptyDirectory(), async (storage) => {
       expect(await recordsOf(storage)).toEqual([]);
       await takeSnapshot(storage, meta(3, 1), []);
@@ -70,7 +70,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('takes the place of older ones only once it is committed', async () => {
+  it("replaces the previous one only on commit", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -84,7 +84,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('that was begun and given up, or cut off by a crash, leaves nothing', async () => {
+  it("leaves no file if aborted or interrupted", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 9, 1));
@@ -99,11 +99,11 @@ describe('a snapshot', () => {
     expect(await snapshotFiles(directory)).toEqual([]);
   });
 
-  describe.runIf(existsSync('/dev/full'))('that finds the disk full', () => {
+  describe.runIf(existsSync('/dev/full'))("on a full disk", () => {
     it.each([
-      ['while it is written', 'x'.repeat(GATHERED_BYTES)],
+      ['during a write', 'x'.repeat(GATHERED_BYTES)],
       ['at its end', 'short'],
-    ])('%s is given up and leaves the one before; the log goes on', async (_, record) => {
+    ])("is aborted %s, keeping the previous snapshot and a writable log", async (_, record) => {
       const directory = await emptyDirectory();
       await using(directory, async (storage) => {
         await appendEach(storage, entries(1, 9, 1));
@@ -116,7 +116,7 @@ describe('a snapshot', () => {
       expect(await using(directory)).toMatchObject({ snapshot: meta(3, 1), entries: entries(4, 10, 1) });
     });
 
-    it('is not begun again until there is more room', async () => {
+    it("is not retried until more space is free", async () => {
       const directory = await emptyDirectory();
       let free = 1_000_000;
       const storage = await openStorage(directory, { ...small, freeBytes: () => Promise.resolve(free) });
@@ -130,7 +130,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('older than the newest does not take its place', async () => {
+  it("does not replace a newer one", async () => {
     await using(await emptyDirectory(), async (storage) => {
       const older = await storage.createSnapshot(meta(5, 1));
       await takeSnapshot(storage, meta(9, 1), ['nine']);
@@ -139,7 +139,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('refuses a record with a line break', async () => {
+  it("rejects a record with a line break", async () => {
     await using(await emptyDirectory(), async (storage) => {
       const writer = await storage.createSnapshot(meta(5, 1));
       await expect(writer.write(['a\nb'])).rejects.toThrow(StorageError);
@@ -147,14 +147,14 @@ describe('a snapshot', () => {
     });
   });
 
-  it('is checked in slices: nothing holds the event loop', async () => {
+  it("is verified without blocking the event loop", async () => {
     const directory = await emptyDirectory();
     const records = Array.from({ length: 60_000 }, (_, number) => `{"n":${number},"t":"${'z'.repeat(80)}"}`);
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 3, 1));
       await takeSnapshot(storage, meta(3, 1), records);
     });
-    // Of the processor's time, which other programs on the machine do not count in.
+    // Measure CPU time, which other processes do not affect.
     let longestMs = 0;
     let before = process.cpuUsage();
     let isOver = false;
@@ -167,12 +167,12 @@ describe('a snapshot', () => {
     setImmediate(turn);
     await using(directory);
     isOver = true;
-    // Far above what a slice takes: garbage is collected in between.
+    // Far more than one slice needs, to allow for garbage collection.
     expect(longestMs).toBeLessThan(150);
   });
 });
 
-describe('a snapshot on its way to another node', () => {
+describe("snapshot transfer", () => {
   const records = Array.from({ length: 9000 }, (_, number) => `record ${number} ${'w'.repeat(40)}`);
 
   async function* chunks(storage: Storage, of: SnapshotMeta) {
@@ -192,7 +192,7 @@ describe('a snapshot on its way to another node', () => {
     return storage;
   }
 
-  it('arrives in several chunks, is checked, and is what the other opens with', async () => {
+  it("sends chunks that the receiver verifies and installs durably", async () => {
     const from = await sender();
     const directory = await emptyDirectory();
     await using(directory, async (to) => {
@@ -212,7 +212,7 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
-  it('is synced after each MiB and at its end, not after each chunk', async () => {
+  it("syncs after each MiB and at the end, not after each chunk", async () => {
     const from = await openStorage(await emptyDirectory(), small);
     await takeSnapshot(from, meta(4, 2), Array<string>(2_600).fill('x'.repeat(1_023)));
     const directory = await emptyDirectory();
@@ -231,7 +231,7 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
-  it('replaces a log of another history, even one that is longer', async () => {
+  it("replaces a conflicting log, even a longer one", async () => {
     const from = await sender();
     const directory = await emptyDirectory();
     await using(directory, async (to) => {
@@ -245,7 +245,7 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
-  it('is asked for in vain when there is none, another one, or no such byte', async () => {
+  it("returns null for an unknown snapshot or invalid offset", async () => {
     const from = await sender();
     expect(await from.readSnapshotChunk(meta(3, 2), 0)).toBeNull();
     expect(await from.readSnapshotChunk(meta(4, 1), 0)).toBeNull();
@@ -255,7 +255,7 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
-  it('is rejected out of order, changed, cut short or under a false name, and may start over', async () => {
+  it("rejects out-of-order, corrupt, truncated or mislabelled data and allows a restart", async () => {
     const from = await sender();
     const sent: { offset: number; data: Uint8Array }[] = [];
     for await (const chunk of chunks(from, meta(4, 2))) sent.push(chunk);
@@ -290,7 +290,7 @@ describe('a snapshot on its way to another node', () => {
     return answer;
   }
 
-  it('that has gone bad is sent once at most, and can be taken anew', async () => {
+  it("sends a corrupt snapshot at most once and recovers with a new one", async () => {
     const directory = await emptyDirectory();
     const from = await sender(directory);
     await flip(join(layout(directory).snapshots, '4-2.snap'), 200_000, 1);
@@ -304,7 +304,7 @@ describe('a snapshot on its way to another node', () => {
     await from.close();
   });
 
-  it('whose file is gone is damaged', async () => {
+  it("reports a missing file as damage", async () => {
     const directory = await emptyDirectory();
     const from = await sender(directory);
     await rm(join(layout(directory).snapshots, '4-2.snap'));
@@ -313,7 +313,7 @@ describe('a snapshot on its way to another node', () => {
   });
 
   it.runIf(existsSync('/dev/full'))(
-    'that finds the disk full gets the reserve, and begins anew',
+    "releases the reserve and restarts if the disk is full",
     async () => {
       const [from, directory] = [await sender(), await emptyDirectory()];
       await using(directory, async (to) => {
@@ -331,7 +331,7 @@ describe('a snapshot on its way to another node', () => {
     },
   );
 
-  it('of a newer format is refused with a sentence, and the node goes on', async () => {
+  it("rejects a newer format and leaves the store usable", async () => {
     await using(await emptyDirectory(), async (to) => {
       const head = Buffer.from(`${JSON.stringify(seal({ format: 2, kind: 'snapshot' }))}\nx\ny\n`);
       await expect(to.storeSnapshotChunk(meta(4, 2), 0, head, true)).rejects.toThrow(NewerFormatError);
@@ -340,7 +340,7 @@ describe('a snapshot on its way to another node', () => {
   });
 });
 
-it('a snapshot’s SHA-256 is worked out when it is opened, and not once more when it is loaded', async () => {
+it("checks the SHA-256 of a snapshot on open, but not again on load", async () => {
   const directory = await emptyDirectory();
   await using(directory, async (storage) => {
     await appendEach(storage, entries(1, 4, 2));
@@ -350,13 +350,13 @@ it('a snapshot’s SHA-256 is worked out when it is opened, and not once more wh
     const path = join(directory, 'snapshots', '4-2.snap');
     await writeFile(
       path,
-      (await readFile(path, 'utf8')).replace(/"sha256":"\w+"/, '"sha256":"not looked at"'),
+      (await readFile(path, 'utf8')).replace(/"sha256":"\w+"/, '"sha256":"ignored"'),
     );
     expect(await recordsOf(storage)).toEqual(['one']);
   });
 });
 
-describe('a snapshot that went bad is read back with a sentence', () => {
+describe("reading detects a snapshot corrupted", () => {
   const take = (storage: Storage) => takeSnapshot(storage, meta(4, 2), ['one', 'two']);
   const fileIn = (directory: string) => join(directory, 'snapshots', '4-2.snap');
 
@@ -366,7 +366,7 @@ describe('a snapshot that went bad is read back with a sentence', () => {
     await expect(recordsOf(storage)).rejects.toThrow(/does not match its checksum/);
   }
 
-  it('since it was written', async () => {
+  it("after it was written", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await take(storage);
@@ -374,7 +374,7 @@ describe('a snapshot that went bad is read back with a sentence', () => {
     });
   });
 
-  it('since it was found whole at a start', async () => {
+  it("after it was verified at startup", async () => {
     const directory = await emptyDirectory();
     await using(directory, async (storage) => {
       await appendEach(storage, entries(1, 4, 2));
@@ -383,7 +383,7 @@ describe('a snapshot that went bad is read back with a sentence', () => {
     await using(directory, (storage) => expectNoticed(storage, directory));
   });
 
-  it('since it was received', async () => {
+  it("after it was received", async () => {
     const [from, to] = [await emptyDirectory(), await emptyDirectory()];
     await using(from, take);
     await using(to, async (storage) => {

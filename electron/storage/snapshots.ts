@@ -16,7 +16,7 @@ import {
 } from './snapshot-file.ts';
 import type { Chunk, SnapshotWriter } from './types.ts';
 
-/** What lies in the directory. Damaged ones are newer than `newest`. */
+/** The newest valid snapshot, and any damaged ones that are newer. */
 export type SnapshotScan = Readonly<{
   newest: Verified | null;
   damaged: readonly Readonly<{ path: string; why: Trouble }>[];
@@ -24,15 +24,15 @@ export type SnapshotScan = Readonly<{
 
 const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
 /**
- * What comes in has to be on the disk only at its end: a transfer does not outlive a crash. It is synced on the way so that no
- * sync has much to do, for which a write to the log would wait.
+ * A transfer does not survive a crash, so only the final sync is required. Syncing periodically keeps it
+ * short, so that it does not delay log writes.
  */
 const SYNC_BYTES = 1024 * 1024;
 
 const nameOf = (meta: SnapshotMeta): string => `${meta.index}-${meta.term}.snap`;
 
 /**
- * Looks for the newest snapshot that is whole; changes nothing.
+ * Finds the newest valid snapshot without modifying anything.
  * @throws NewerFormatError
  */
 export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
@@ -57,7 +57,7 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
   return { newest: null, damaged };
 }
 
-/** Removes everything but the newest snapshot: older ones and what a crash left half-written. */
+/** Deletes older snapshots and temporary files left by a crash. */
 export async function tidySnapshots(directory: string, newest: SnapshotMeta | null): Promise<void> {
   const keep = newest === null ? null : nameOf(newest);
   for (const name of await listDirectory(directory)) {
@@ -67,11 +67,11 @@ export async function tidySnapshots(directory: string, newest: SnapshotMeta | nu
 
 type Kept = {
   readonly meta: SnapshotMeta;
-  /** Absent: it was written here since the start. */
+  /** Absent if this process wrote the snapshot. */
   readonly crc?: number;
-  /** Its last byte was sent since it was looked at. */
+  /** Whether it has been sent in full since the last verification. */
   wasSent?: boolean;
-  /** The last look at it; rejects where it has gone bad. */
+  /** The latest verification. Rejects if the file is corrupt. */
   looked?: Promise<unknown>;
 };
 type Incoming = { readonly meta: SnapshotMeta; readonly handle: FileHandle; size: number; synced: number };
@@ -84,14 +84,14 @@ export class Snapshots {
   #newest: Kept | null;
   #incoming: Incoming | null = null;
   #writing = 0;
-  /** The free room in which the last one did not fit. */
+  /** The free space when a snapshot last failed to fit. */
   #tooLittle: Readonly<{ bytes: number; error: SnapshotTooLargeError }> | null = null;
   readonly #writers = new Set<SnapshotWriter>();
   #settling: Promise<void> = Promise.resolve();
 
   /**
    * @param data the data directory
-   * @param installed told of each snapshot that came from another node, once it is in place
+   * @param onInstalled called after a received snapshot is installed
    */
   constructor(
     data: string,
@@ -111,7 +111,7 @@ export class Snapshots {
   }
 
   async create(meta: SnapshotMeta): Promise<SnapshotWriter> {
-    // A try that fails fills the disk for a moment, in which the log may find it full.
+    // A failed attempt briefly fills the disk, which could make a log write fail.
     if (this.#tooLittle !== null && (await this.#free(this.#data)) <= this.#tooLittle.bytes)
       throw this.#tooLittle.error;
     this.#tooLittle = null;
@@ -132,7 +132,7 @@ export class Snapshots {
     );
     this.#writers.add(writer);
     const failed = async (cause: unknown) => {
-      // Once it is being put in place, nobody knows what a failure has left.
+      // A failure during installation leaves the state unknown, so it is not recoverable.
       if (!isFull(cause) || !this.#writers.has(writer)) throw cause;
       await writer.abort();
       throw await this.#foundNoRoom(cause);
@@ -154,7 +154,8 @@ export class Snapshots {
     const path = this.#path(meta);
     try {
       if (offset === 0) {
-        // Who has had all of it and begins anew may have found it damaged, and would for ever.
+        // A restart after a complete transfer suggests corruption. Verify the file to avoid resending it
+        // forever.
         if (kept.wasSent === true) kept.looked = verifySnapshotFile(path);
         kept.wasSent = false;
         await kept.looked;
@@ -163,7 +164,7 @@ export class Snapshots {
       if (chunk?.done === true) kept.wasSent = true;
       return chunk;
     } catch (cause) {
-      // A newer snapshot has just taken its place.
+      // A newer snapshot has just replaced it.
       if (this.#newest !== kept) return null;
       if (errorCode(cause) !== 'ENOENT') throw cause;
       throw new DamagedSnapshotError(trouble('damaged', { path }), { cause });
@@ -188,7 +189,7 @@ export class Snapshots {
     return done ? await this.#install(meta) : 'stored';
   }
 
-  /** Gives up what is being written or received. */
+  /** Aborts all snapshots being written or received. */
   async close(): Promise<void> {
     for (const writer of this.#writers) await writer.abort();
     await this.#stopReceiving();
@@ -200,7 +201,7 @@ export class Snapshots {
     return error;
   }
 
-  /** False: it does not follow what came before. */
+  /** Returns false if the chunk does not continue the current transfer. */
   async #receive(meta: SnapshotMeta, offset: number, data: Uint8Array, done: boolean): Promise<boolean> {
     if (offset === 0) await this.#begin(meta);
     const incoming = this.#incoming;
@@ -243,14 +244,16 @@ export class Snapshots {
     return 'installed';
   }
 
-  /** Puts a finished file in place, one at a time: an own one and a received one may end together. */
+  /**
+   * Moves a finished file into place. Serialised, since a local and a received snapshot can finish together.
+   */
   #settle(path: string, kept: Kept): Promise<void> {
     const settled = this.#settling.then(() => this.#replace(path, kept));
     this.#settling = settled.catch(() => undefined);
     return settled;
   }
 
-  /** Something newer may be there by now; it stays. */
+  /** Discards the file if a newer snapshot has been installed meanwhile. */
   async #replace(path: string, kept: Kept): Promise<void> {
     const { meta } = kept;
     const before = this.newest;

@@ -1,4 +1,4 @@
-/** What the storage tests share: real directories, short entries, and hands that break files. */
+/** Helpers for the storage tests: temporary directories, sample entries and file corruption. */
 import { mkdtemp, open, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,14 +8,14 @@ import type { StorageOptions } from './open.ts';
 import { openStorage } from './open.ts';
 import type { Opened, Storage } from './types.ts';
 
-/** An empty directory that goes when the test ends. */
+/** Creates a temporary directory that is removed when the test ends. */
 export async function emptyDirectory(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-storage-'));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   return directory;
 }
 
-/** Opens, works, closes; hands back what was found at opening. */
+/** Opens storage, runs `work` and closes it. Returns the state found on opening. */
 export async function using(
   directory: string,
   work: (storage: Storage) => Promise<void> = async () => {},
@@ -30,7 +30,7 @@ export async function using(
   return storage.opened;
 }
 
-/** Segments that fill quickly, and a reserve that costs nothing. */
+/** Small segments, and therefore a small reserve file. */
 export const small: StorageOptions = { segmentBytes: 2048 };
 
 export const hard = (term: Term, vote: string | null = null, commit: Index = 0): HardState => ({
@@ -47,7 +47,7 @@ export function entries(first: Index, last: Index, term: Term, data = 'x'): Entr
   return list;
 }
 
-/** Appends one entry per call, as a quiet shop does. */
+/** Appends each entry in a separate write. */
 export async function appendEach(storage: Storage, list: readonly Entry[]): Promise<void> {
   for (const entry of list) {
     await storage.append({ hardState: hard(entry.term, 'a'), firstIndex: entry.index, entries: [entry] });
@@ -94,7 +94,7 @@ export async function flip(path: string, offset: number, bits: number): Promise<
   await handle.close();
 }
 
-/** Every file below a directory with its contents, to compare. */
+/** Maps every file under a directory to its contents. */
 export async function contents(directory: string): Promise<Map<string, string>> {
   const files = await readdir(directory, { recursive: true, withFileTypes: true });
   const all = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** An open data directory: what `Storage` promises, and the guard that stops after a failed write. */
+/** Implements `Storage` for an open data directory, and rejects further use after a failed write. */
 import { trouble } from '../../shared/contract/troubles.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { removeMark } from './damage.ts';
@@ -32,7 +32,7 @@ export class Store implements Storage {
     return {
       write: (records) => this.#write(() => writer.write(records)),
       commit: () => this.#write(() => writer.commit()),
-      // Giving up must not fail: the next opening removes what is left.
+      // Abort must not fail; the next open removes any leftovers.
       abort: () => writer.abort().catch(() => undefined),
     };
   }
@@ -85,8 +85,8 @@ export class Store implements Storage {
   }
 
   /**
-   * After a failed write nobody knows what is on disk (it may have been written in part, and a failed fsync
-   * may have dropped it), so nothing more is written until it is read anew.
+   * A failed write leaves the disk in an unknown state: it may be partial, and a failed fsync may drop data.
+   * All further writes are rejected until the store is reopened.
    */
   async #write<T>(work: () => Promise<T>): Promise<T> {
     this.#assertUsable();
@@ -96,7 +96,7 @@ export class Store implements Storage {
       return await working;
     } catch (cause) {
       const error = toStorageError(this.#directory, cause);
-      // Another node's newer snapshot was refused, or an own one given up: nothing here is in doubt.
+      // Rejecting a newer-format snapshot or aborting an oversized one leaves the state intact.
       if (!(error instanceof NewerFormatError || error instanceof SnapshotTooLargeError))
         this.#failure ??= error;
       throw error;

@@ -1,9 +1,9 @@
-/** What a crash leaves in a log that is otherwise whole. */
+/** Cleans up an undamaged log after a crash. */
 import { join } from 'node:path';
 import { cutFile, fsyncDirectory, fsyncFile, listDirectory, removeFile } from './files.ts';
 import type { LogScan } from './log-scan.ts';
 
-/** Cuts the torn tail, which nobody acknowledged, and removes files that hold no write. Durable. */
+/** Durably truncates the torn tail, which was never acknowledged, and removes empty and temporary files. */
 export async function tidyLog(directory: string, scan: LogScan): Promise<void> {
   if (scan.torn !== null) await cutFile(scan.torn.file, scan.torn.offset);
   // A process killed between insert and fdatasync leaves a line that is readable but not yet durable.

@@ -1,10 +1,10 @@
 import type { TroubleSaid } from '../../shared/contract/troubles.ts';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
 
-/** What one group commit writes. See docs/architecture.md, "The log on disk". */
+/** The contents of one group commit. */
 export type Append = Readonly<{ hardState: HardState; firstIndex: Index; entries: readonly Entry[] }>;
 
-/** A part of a snapshot's file; `done` with its last byte. */
+/** Part of a snapshot file. `done` marks the last chunk. */
 export type Chunk = Readonly<{ data: Uint8Array; done: boolean }>;
 
 export type Opened = Readonly<{
@@ -12,37 +12,37 @@ export type Opened = Readonly<{
   snapshot: SnapshotMeta | null;
   /** Contiguous; follow the snapshot's index (or start at 1). */
   entries: readonly Entry[];
-  /** Whole lines or a snapshot were found damaged, now or earlier, and not healed since. */
+  /** Whether corruption was found, now or earlier, and has not been healed. */
   damaged: boolean;
-  /** For the log and the screen: what was found and where the copy lies. */
+  /** Describes the damage and where the copies are, for logs and the UI. */
   findings: readonly TroubleSaid[];
 }>;
 
 /**
- * A node's durable memory. Every promise resolves after the data is on disk (fsynced), but for parts of a snapshot. Any
- * rejection is a `StorageError`; after one on a write nothing more is written until the store has been
- * closed and opened anew.
+ * A node's durable state. Writes resolve after fsync, except for partial snapshots. All rejections are
+ * `StorageError`s. After a failed write, the store must be reopened before it accepts more.
  */
 export interface Storage {
-  /** What was found when it was opened. */
+  /** The state found on opening. */
   readonly opened: Opened;
-  /** Appends are called one at a time, in order; each is one document and one fdatasync. */
+  /** Calls must not overlap. Each usually writes one document with one fdatasync. */
   append(append: Append): Promise<void>;
   /**
-   * Starts a snapshot file; it becomes the newest when `commit` resolves. Where it does not fit, this or a call of the writer
-   * rejects with `SnapshotTooLargeError`, and writing goes on.
+   * Starts a snapshot, which becomes the latest when `commit` resolves. If it does not fit, this call or the
+   * writer rejects with `SnapshotTooLargeError` and the store stays usable.
    */
   createSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter>;
-  /** The newest durable snapshot's records, in the order in which they were written, in slices. */
+  /** Yields the latest snapshot's records in order, in slices. */
   readSnapshot(): AsyncIterable<readonly string[]>;
   /**
-   * Raw bytes of the newest snapshot for transfer. Null: no such snapshot (any more). Rejects with `DamagedSnapshotError` where
-   * its file is gone, or is asked for once more and has gone bad.
+   * Reads raw bytes of the latest snapshot for transfer, or returns null if `meta` is not the latest. Rejects
+   * with `DamagedSnapshotError` if the file is missing, or is found corrupt on a repeated transfer.
    */
   readSnapshotChunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null>;
   /**
-   * Keeps a received chunk (offset 0 starts afresh). With `done`: checked, fsynced, put in place. `rejected`: it has to begin
-   * anew, since it does not check out, or since the reserve had to be given up for it.
+   * Stores a received chunk; offset 0 restarts. With `done`, verifies, syncs and installs the snapshot.
+   * `rejected` means that the transfer must restart, because the data was invalid or the reserve had to be
+   * released.
    */
   storeSnapshotChunk(
     meta: SnapshotMeta,
@@ -52,19 +52,19 @@ export interface Storage {
   ): Promise<'stored' | 'installed' | 'rejected'>;
   /** Drops sealed log segments, oldest first, that the newest snapshot covers up to this index. */
   dropThrough(index: Index): Promise<void>;
-  /** Removes the durable mark of damage. */
+  /** Removes the damage marker. */
   healed(): Promise<void>;
   close(): Promise<void>;
 }
 
 export interface SnapshotWriter {
   /**
-   * Records are single-line strings without a newline. One call at a time. They may reach the disk, and fail there, only with a
-   * later call or with `commit`.
+   * Records must not contain newlines, and calls must not overlap. Writes are buffered, so an error may
+   * surface only in a later call or in `commit`.
    */
   write(records: readonly string[]): Promise<void>;
-  /** Checksummed, fsynced, renamed into place; older snapshots are removed afterwards. */
+  /** Adds the checksum, syncs, renames the file into place and removes older snapshots. */
   commit(): Promise<void>;
-  /** Gives up and removes what was written. */
+  /** Discards the partial file. */
   abort(): Promise<void>;
 }

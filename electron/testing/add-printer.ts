@@ -1,8 +1,8 @@
 import { until } from './until.ts';
 
 /**
- * Adds a printer as any client of `/api/v1` would, with a key, so that it may be asked again where nobody knows what
- * came of it. Resolves with the status; rejects where nobody answers.
+ * Adds a printer through `/api/v1` with an idempotency key, so it is safe to retry. Resolves with the HTTP
+ * status and rejects on a network error.
  */
 export async function addPrinter(url: string, id: string): Promise<number> {
   const response = await fetch(`${url}/api/v1/printers`, {
@@ -13,7 +13,7 @@ export async function addPrinter(url: string, id: string): Promise<number> {
   return response.status;
 }
 
-/** Resolves once it is added: who has just started may have no leader yet. */
+/** Retries until the printer is added, since a workstation may have no leader just after startup. */
 export async function untilAdded(url: string, id: string): Promise<void> {
   await until(`printer ${id}`, async () => (await addPrinter(url, id).catch(() => 0)) === 201);
 }

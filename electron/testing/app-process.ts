@@ -1,27 +1,27 @@
-/** The real app as a process: the built dist/, loaded by an Electron as a packed app is. */
+/** Runs the built app from dist/ in Electron, loaded like a packaged app. */
 import { RunningProcess } from './running-process.ts';
 import type { ProcessOptions } from './running-process.ts';
 
 export type AppOptions = Pick<ProcessOptions, 'env' | 'cwd'> &
   Readonly<{
-    /** The app's own flags, `--data` among them, and Chromium's. */
+    /** App flags, including `--data`, and Chromium flags. */
     args: readonly string[];
-    /** The program itself; otherwise the one that build/desktop-suite.ts has laid out. */
+    /** Defaults to the Electron prepared by the desktop suite's setup. */
     executable?: string;
   }>;
 
-/** Set by build/desktop-suite.ts: the path of an Electron that runs this project's app. */
+/** Environment variable with the Electron path, set by the desktop suite's setup. */
 export const ELECTRON = 'PRINTRAFT_ELECTRON';
 
-/** Chromium refuses its sandbox to root, and only there is it given up. */
+/** Chromium's sandbox does not work as root, so it is disabled only then. */
 const SANDBOX = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 /**
- * There is no graphics card. Chromium would find that out while the first page loads, end the process that it had started
- * for one, and now and then forget about the page meanwhile.
+ * Test machines have no GPU. If Chromium discovers that during the first page load, it kills its GPU process
+ * and sometimes loses the page.
  */
 const DRAWS_BY_ITSELF = ['--disable-gpu'];
 
-/** Starts it; needs a display. Wait for `ready` before anything is asked of it. */
+/** Starts the app. Requires a display. Await `ready` before using it. */
 export function runApp(options: AppOptions): RunningApp {
   return new RunningApp(options);
 }
@@ -29,7 +29,7 @@ export function runApp(options: AppOptions): RunningApp {
 export class RunningApp extends RunningProcess {
   constructor({ args, executable = process.env[ELECTRON], ...rest }: AppOptions) {
     if (executable === undefined) {
-      throw new Error(`${ELECTRON} names no Electron: run the suite by npm test -- --project desktop`);
+      throw new Error(`${ELECTRON} is not set: run the suite with npm test -- --project desktop`);
     }
     super(executable, [...SANDBOX, ...DRAWS_BY_ITSELF, '--remote-debugging-port=0', ...args], {
       ...rest,
@@ -38,12 +38,12 @@ export class RunningApp extends RunningProcess {
     });
   }
 
-  /** Resolves when the window is there and the workstation runs, or says why it does not. */
+  /** Resolves once the window is open and the workstation is running or shows a startup error. */
   ready(): Promise<void> {
     return this.sent('ready');
   }
 
-  /** Where Chromium's DevTools protocol is spoken, for Playwright's `connectOverCDP`. */
+  /** The DevTools endpoint, for Playwright's `connectOverCDP`. */
   async devTools(): Promise<string> {
     const [, address = ''] = await this.said(/DevTools listening on (ws:\S+)/);
     return address;

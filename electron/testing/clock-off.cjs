@@ -1,5 +1,5 @@
-// Loaded before a workstation's own code (--require): its wall clock stands off by the ms in PRINTRAFT_CLOCK_FILE. The file
-// is read again and again, so that the clock can jump while it runs.
+// Preloaded with --require. Offsets the wall clock by the ms in PRINTRAFT_CLOCK_FILE, and polls the file so
+// that the clock can jump at run time.
 const { readFileSync } = require('node:fs');
 
 const { Date: Real } = globalThis;
@@ -9,7 +9,7 @@ function look() {
   try {
     offMs = Number(readFileSync(process.env.PRINTRAFT_CLOCK_FILE, 'utf8'));
   } catch {
-    // Nobody has moved it yet.
+    // No offset has been set yet.
   }
 }
 

@@ -1,4 +1,4 @@
-/** The other half of unsynced.mjs: makes of a killed process's files what a power failure leaves. */
+/** Simulates a power loss on a killed process's files, using the journal from unsynced.mjs. */
 import {
   copyFileSync,
   existsSync,
@@ -28,21 +28,20 @@ type Line =
   | { readonly op: 'base' | 'sync'; readonly ino: number; readonly size: number }
   | { readonly op: 'syncdir'; readonly path: string; readonly upto: string };
 
-/** A change of names, and the directories that have not been synced since. */
+/** A directory entry change, and the directories not synced since. */
 type Pending = { readonly change: Change; readonly directories: Set<string> };
 
 export type Cut = Readonly<{
-  /** Files that lost bytes at their end. */
+  /** Number of truncated files. */
   shortened: number;
-  /** Creations, renames and removals that were taken back. */
+  /** Number of reverted creations, renames and removals. */
   undone: number;
 }>;
 
 /**
- * Call it when the recorded processes are dead. Every file below `directory` is cut to what a sync
- * covered or, at random, to something between that and what is there (a torn write); creations,
- * renames and removals that no directory sync covered are kept or taken back at random, the later
- * ones of a name first. Then the journal is removed: what is left is durable.
+ * Call after the recorded processes have exited. Truncates each file under `directory` to its synced size or
+ * a random larger one (a torn write). Randomly reverts creations, renames and removals that no directory sync
+ * covered, newest first. Then removes the journal, so what remains counts as durable.
  * @param random uniform in [0, 1)
  */
 export function cutUnsynced(journalPath: string, directory: string, random: () => number): Cut {
@@ -62,7 +61,7 @@ function readJournal(path: string): { durable: Map<number, number>; pending: Pen
   const durable = new Map<number, number>();
   let pending: Pending[] = [];
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  // A line that the kill cut in two counts as not written.
+  // Ignore a last line that the kill left incomplete.
   for (const json of text.slice(0, text.lastIndexOf('\n') + 1).split('\n')) {
     if (json === '') continue;
     const line = JSON.parse(json) as Line;
@@ -78,7 +77,7 @@ function readJournal(path: string): { durable: Map<number, number>; pending: Pen
         pending = pending.filter(({ directories }) => directories.size > 0);
         break;
       default:
-        // A hard link names a file that is known already.
+        // A hard link reuses a known inode.
         if (line.op === 'create' && !durable.has(line.ino)) durable.set(line.ino, 0);
         pending.push({ change: line, directories: new Set(namesOf(line).map(dirname)) });
     }
@@ -90,7 +89,7 @@ function namesOf(change: Change): readonly string[] {
   return change.op === 'rename' ? [change.from, change.to] : [change.path];
 }
 
-/** Another process's changes count as covered when its own syncs say so. */
+/** A sync covers only earlier changes by the same process. */
 function isCovered(id: string, upto: string): boolean {
   const [pid, count] = id.split(':').map(Number);
   const [syncPid, syncCount] = upto.split(':').map(Number);
@@ -127,7 +126,7 @@ function takeBack(change: Change): void {
   }
 }
 
-/** Graves may lie on another disk. */
+/** Copies rather than renames, because the backup may be on another file system. */
 function exhume(grave: string, path: string): void {
   copyFileSync(grave, path);
   rmSync(grave);

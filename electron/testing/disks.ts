@@ -1,32 +1,35 @@
-/** File systems of a test's own, and ones without any room. */
+/** Mounts temporary file systems and fills them up. */
 import { execFileSync } from 'node:child_process';
 import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** They are root's on Linux; elsewhere what bites anybody stands in for them. */
+/** Mounting needs root on Linux. Elsewhere, tests use faults that need no privileges. */
 export const mayMount = process.platform === 'linux' && process.getuid?.() === 0;
 
-/** Mounts a tmpfs there until the returned function is called. @param options as mount takes them: `size=24m`, `ro` */
+/**
+ * Mounts a tmpfs and returns a function that unmounts it.
+ * @param options mount options, such as `size=24m` or `ro`
+ */
 export function mountUntil(directory: string, options: string): () => void {
   execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'none', directory]);
   const unmount = () => {
     process.off('exit', unmount);
     execFileSync('umount', ['--lazy', directory]);
   };
-  // A run that ends early leaves none behind; first of all, since the folder around it may be removed then.
+  // Unmount on an early exit too, before other listeners remove the parent directory.
   process.prependListener('exit', unmount);
   return unmount;
 }
 
-/** The same until the test ends. */
+/** Mounts a tmpfs until the test ends. */
 export function mount(directory: string, options: string): void {
   onTestFinished(mountUntil(directory, options));
 }
 
 const filmIn = (directory: string) => join(directory, 'somebody-elses-film');
 
-/** Takes whatever room is left below a directory. */
+/** Uses up all free space in the directory's file system. */
 export async function fill(directory: string): Promise<void> {
   const handle = await open(filmIn(directory), 'a');
   try {
@@ -42,7 +45,7 @@ export async function fill(directory: string): Promise<void> {
   }
 }
 
-/** Gives back what `fill` took. */
+/** Frees the space used by `fillDisk`. */
 export async function makeRoom(directory: string): Promise<void> {
   await rm(filmIn(directory));
 }

@@ -1,6 +1,6 @@
 import { createLobby, type LobbyWorkstation } from '../lobby.ts';
 
-/** A workstation without a shop that sees nobody. */
+/** An unjoined workstation that discovers no shops. */
 export function createEmptyLobby(): LobbyWorkstation {
   return createLobby({
     name: 'CNC-PC',

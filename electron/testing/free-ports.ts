@@ -1,19 +1,19 @@
 import { isFree } from '../places.ts';
 
 /**
- * Where no outgoing connection gets its port from: Linux takes those from 32768 on, Windows and macOS from 49152. One of
- * these may hold a port for as long as it likes, and be in the way of a workstation that listens there again. And above
- * the last one that browsers refuse to open, which is 10080 (Fetch, "port blocking").
+ * Stays below the ephemeral range (from 32768 on Linux, 49152 on Windows and macOS), where an outgoing
+ * connection could take a restarting workstation's port. Stays above 10080, the highest port that browsers
+ * block (Fetch, "port blocking").
  */
 const FIRST = 11_000;
 const BLOCK = 1_000;
 const BLOCKS = 21;
 
-/** Tests that run beside each other are processes, and look in different places. */
+/** Parallel test processes use different blocks. */
 const own = FIRST + (process.pid % BLOCKS) * BLOCK;
 let next = Math.floor(Math.random() * BLOCK);
 
-/** As many ports of 127.0.0.1, free a moment ago; none is given a second time before all others of this process were. */
+/** Returns `count` ports currently free on 127.0.0.1. Reuses a port only after cycling through the block. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let tries = 0; ports.length < count; tries += 1) {

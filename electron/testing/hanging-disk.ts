@@ -1,4 +1,7 @@
-/** A disk that stops answering when a test says so, for a workstation that is started with its `setting`. Not on Windows. */
+/**
+ * A disk that stalls on demand, for a workstation started with the returned `setting`. Not supported on
+ * Windows.
+ */
 import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +15,7 @@ export async function hangingDisk() {
       env: { PRINTRAFT_SYNC_PIPE: pipe },
     },
     hang: () => void execFileSync('mkfifo', [pipe]),
-    /** Whoever waits at the pipe finds it empty, and nobody else finds it. */
+    /** Unblocks waiting readers with EOF and removes the pipe. */
     recover() {
       const held = openSync(pipe, 'r+');
       unlinkSync(pipe);

@@ -1,4 +1,4 @@
-/** A workstation of one behind a real HTTP server on a free port, and ways to call it. */
+/** Serves a standalone workstation over real HTTP on a free port, with request helpers. */
 import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../http/server.ts';
 import type { Http } from '../http/server.ts';
@@ -28,12 +28,12 @@ export async function serveSolo(
   return { solo, http, url: `http://127.0.0.1:${port}`, port, logged };
 }
 
-/** How many watch the workstation of a server that nobody uses: it keeps the newest changes for `/api/v2/events`. */
+/** Subscriptions held by an idle server, which buffers recent changes for `/api/v2/events`. */
 export const OWN_WATCHERS = 1;
 
 export type Answered = Readonly<{ status: number; body: unknown; headers: Headers }>;
 
-/** Calls with a JSON body, as any client would. */
+/** Sends a request with an optional JSON body. */
 export async function call(
   { url }: Served,
   method: string,
@@ -57,7 +57,7 @@ async function parsed(response: Response): Promise<unknown> {
 
 let writes = 0;
 
-/** Writes below `/api/v2`, with a key of its own unless one is given. */
+/** Sends a write to `/api/v2`, with a unique idempotency key by default. */
 export function write(
   served: Served,
   method: string,
@@ -70,7 +70,7 @@ export function write(
   return call(served, method, `/api/v2${path}`, body, { 'idempotency-key': key, ...headers });
 }
 
-/** Calls with any headers, Host and Origin among them, which `fetch` would not let one forge. */
+/** Sends a request with arbitrary headers, including Host and Origin, which `fetch` forbids. */
 export function forge(
   { port }: Served,
   method: string,
@@ -95,7 +95,7 @@ export function forge(
   });
 }
 
-/** Every record, to tell whether anything changed. */
+/** Serialises all records, to detect changes. */
 export function recordsOf({ solo }: Served): string {
   const { filaments, spools, printers, jobs, prints } = solo.shop;
   return JSON.stringify([filaments, spools, printers, jobs, prints].map((table) => [...table.values()]));

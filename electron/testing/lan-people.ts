@@ -1,4 +1,4 @@
-/** What people do with workstations on a network of a test's own. */
+/** Sets up workstations and shops on a private test network. */
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { Host, Switch } from '../discovery/testing/namespaces.ts';
@@ -12,9 +12,9 @@ export function network(): Switch {
   return made;
 }
 
-/** A computer that has never run PrintRaft. */
+/** Creates a host with an empty data directory. */
 export async function computer(lan: Switch, number: number): Promise<LanWorkstation> {
-  // First, so that it goes last: a workstation that still runs would write there while it is removed.
+  // Created first so that it is removed last, after the workstation has stopped writing to it.
   const data = join(await emptyPlace(), 'data');
   const host = new Host();
   onTestFinished(() => host.remove());
@@ -28,12 +28,12 @@ export const computers = (lan: Switch, numbers: readonly number[]): Promise<LanW
 export async function founded(lan: Switch, shop = 'Northside'): Promise<LanWorkstation> {
   const first = await computer(lan, 1);
   await first.start('--found', shop, '--name', 'Office').said(new RegExp(shop));
-  // It takes nothing before it has elected itself.
+  // It accepts no writes until it has elected itself.
   await until('it works', () => belongs(first, 1));
   return first;
 }
 
-/** Whether it belongs to a shop of so many, and can work. */
+/** Whether the workstation accepts writes in a shop with this many members. */
 export const belongs = async (workstation: LanWorkstation, members: number): Promise<boolean> => {
   const now = await workstation.membership();
   const works = now !== null && now.mode !== 'readingOnly' && now.mode !== 'starting';

@@ -1,4 +1,4 @@
-/** A real workstation on a computer of a network of the test's own, asked over REST on that computer itself. */
+/** A real workstation on a host of a private test network, queried over REST from that host. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Health } from '../../shared/contract/health.ts';
@@ -10,10 +10,10 @@ import { DIST } from './run-entry.ts';
 import type { RunningProcess } from './running-process.ts';
 
 const ENTRY = join(DIST, 'node', 'headless.js');
-/** How REST says no (RFC 9457). */
+/** A REST error body (RFC 9457). */
 const Problem = z.object({ code: z.string().default('badRequest'), detail: z.string() });
 const PATH = '/api/v2/membership';
-/** Prints what a request is answered with. */
+/** Sends a request and prints the response body. */
 const ASK = `
 const [url, method, body, key] = process.argv.slice(1);
 const headers = {
@@ -23,7 +23,7 @@ const headers = {
 fetch(url, { method, headers, body }).then((answer) => answer.text()).then(console.log, () => process.exit(2));
 `;
 
-/** Prints how the workstation is, as a console is told. */
+/** Prints the health status that the UI receives. */
 const LOOK = `
 const { WebSocket } = require('ws');
 const socket = new WebSocket('ws://127.0.0.1:5100/console', { origin: 'http://127.0.0.1:5100' });
@@ -37,7 +37,7 @@ socket.on('message', (text) => {
 });
 `;
 
-/** Node's own flags for it, and what is in its environment. */
+/** Node flags and environment variables for the process. */
 type Setting = Readonly<{ node?: readonly string[]; env?: Readonly<Record<string, string>> }>;
 
 export class LanWorkstation {
@@ -52,7 +52,7 @@ export class LanWorkstation {
     this.#setting = setting;
   }
 
-  /** Switches it on. Nothing of it is told where the others are. */
+  /** Starts the process without any peer addresses. */
   start(...args: readonly string[]): RunningProcess {
     const { node = [], env = {} } = this.#setting;
     const command = [...node, ENTRY, '--data', this.data, ...args];
@@ -60,7 +60,7 @@ export class LanWorkstation {
     return this.#process;
   }
 
-  /** Without waiting for what comes of it. */
+  /** Sends a signal without waiting. */
   signal(signal: NodeJS.Signals): void {
     this.#process?.signal(signal);
   }
@@ -70,13 +70,13 @@ export class LanWorkstation {
     await this.#process?.ended;
   }
 
-  /** Null: it does not answer yet. */
+  /** Returns null if the workstation is not responding. */
   async membership(): Promise<MembershipAnswer | null> {
     const text = await this.ask('GET', PATH);
     return text === null ? null : MembershipAnswer.parse(JSON.parse(text));
   }
 
-  /** What its console says should be looked after here. */
+  /** The health warnings shown in the UI. */
   async findings(): Promise<Health['findings']> {
     const looking = this.host.run(process.execPath, ['-e', LOOK]);
     const { code } = await looking.ended;
@@ -85,20 +85,20 @@ export class LanWorkstation {
 
   async manage(action: Action): Promise<Managed> {
     const text = await this.ask('POST', PATH, action);
-    if (text === null) throw new Error('It does not answer.');
+    if (text === null) throw new Error('The workstation is not responding.');
     const answer: unknown = JSON.parse(text);
     const refused = Problem.safeParse(answer).data;
     if (refused !== undefined) return { ok: false, code: refused.code, sentence: refused.detail };
     return Managed.parse(answer);
   }
 
-  /** Whether the printer is added; with a key, so that it may be asked again where nobody knows what came of it. */
+  /** Adds a printer with an idempotency key, so it is safe to retry. Returns whether it succeeded. */
   async adds(id: string): Promise<boolean> {
     const printer = { id, company: 'Prusa', model: 'MK4S' };
     return /"success":\s*true/.test((await this.ask('POST', '/api/v1/printers', printer, `add ${id}`)) ?? '');
   }
 
-  /** The text of an answer; null: nobody answers. */
+  /** Returns the response body, or null on a network error. */
   async ask(method: 'GET' | 'POST', path: string, body?: unknown, key?: string): Promise<string | null> {
     const url = `http://127.0.0.1:5100${path}`;
     const sent = body === undefined ? [] : [JSON.stringify(body), ...(key === undefined ? [] : [key])];

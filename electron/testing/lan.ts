@@ -1,4 +1,4 @@
-/** A workstation of one behind a real HTTPS server for the LAN on a free port, and ways to call it. */
+/** Serves a standalone workstation over the real LAN HTTPS server on a free port, with request helpers. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import type { IncomingHttpHeaders } from 'node:http';
 import { request } from 'node:https';
@@ -17,7 +17,7 @@ export type ServedLan = Readonly<{
   devices: Devices;
   lan: Lan;
   port: number;
-  /** Host and port, as a browser names them. */
+  /** Host and port, as in a browser's Host header. */
   own: string;
   cert: string;
   logged: string[];
@@ -55,14 +55,16 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<Serve
 
 export type Answer = Readonly<{ status: number; text: string; headers: IncomingHttpHeaders }>;
 
-/** TLS to a server with that certificate on 127.0.0.1; Node would check it against a forged Host otherwise. */
+/**
+ * TLS options that verify `cert` for 127.0.0.1. Node would otherwise verify it against a forged Host header.
+ */
 export const trusting = (cert: string) => ({
   ca: cert,
   servername: '',
   checkServerIdentity: (_host: string, seen: PeerCertificate) => checkServerIdentity('127.0.0.1', seen),
 });
 
-/** Calls with any headers, over a connection of its own whose certificate is checked. */
+/** Sends a request with arbitrary headers over a new, verified connection. */
 export function callLan(
   { port, cert }: Pick<ServedLan, 'port' | 'cert'>,
   method: string,

@@ -1,4 +1,4 @@
-/** A place on disk for one test, and small questions about it. */
+/** Temporary directories and processes that last for one test. */
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,24 +6,24 @@ import { onTestFinished } from 'vitest';
 import type { EntryName, EntryOptions, RunningEntry } from './run-entry.ts';
 import { runEntry } from './run-entry.ts';
 
-/** An empty directory that goes when the test ends. */
+/** Creates an empty directory that is removed when the test ends. */
 export async function emptyPlace(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-cli-'));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   return directory;
 }
 
-/** Starts an entry that is killed when the test ends, if it is not gone by then. */
+/** Starts an entry point and kills it when the test ends. */
 export function started(name: EntryName, args: readonly string[], options: EntryOptions = {}): RunningEntry {
   const entry = runEntry(name, { ...options, args });
   onTestFinished(async () => {
-    // A demo that is killed outright leaves its workstations running, with their ends of its pipes.
+    // SIGKILL would orphan the demo's workstations, which hold its pipes open.
     await entry.kill(name === 'demo' ? 'SIGTERM' : 'SIGKILL');
   });
   return entry;
 }
 
-/** Every file below a directory with its contents, but for the lock's and the pid's comings and goings. */
+/** Reads every file under a directory except lock and pid files. */
 export async function contentsOf(directory: string): Promise<ReadonlyMap<string, string>> {
   const names = await readdir(directory, { recursive: true });
   const files = new Map<string, string>();

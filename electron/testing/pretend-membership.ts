@@ -1,6 +1,6 @@
 /**
- * Who belongs to the shop, pretended: a `Solo` whose `manage` does to its health what a workstation's would, for
- * screens and the command line. Nobody is let in or cut off anywhere.
+ * Fake membership for UI and CLI tests: `manage` updates a fake workstation's health as a real one would,
+ * without any cluster.
  */
 import { renderSVG } from 'uqr';
 import type { Health, Member } from '../../shared/contract/health.ts';
@@ -20,7 +20,7 @@ export const INVITATION = 'PR2-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-H
 const EMPTY: Membership = { requests: [], invitations: [], reasons: [] };
 const IDLE: Joining = { phase: 'idle' };
 
-/** A workstation in a shop, with these parts of `membership`. */
+/** Puts the workstation in a shop, with overrides for `membership`. */
 export function pretendShop(
   solo: Solo,
   told: Partial<Membership> = {},
@@ -84,7 +84,7 @@ export function pretendShop(
   });
 }
 
-/** A workstation without a shop, with these parts of `lobby`. Its attempts come as far as a test says by `setJoining`. */
+/** Makes the workstation unjoined, with overrides for `lobby`. Tests advance a join with `setJoining`. */
 export function pretendLobby(solo: Solo, told: Partial<Lobby> = {}): void {
   const lobby: Lobby = { name: 'Laser-PC', shops: [], joining: IDLE, former: null, ...told };
   solo.setHealth({ mode: 'noShop', shop: '', members: [], membership: null, lobby });
@@ -134,13 +134,13 @@ export function pretendLobby(solo: Solo, told: Partial<Lobby> = {}): void {
   });
 }
 
-/** How far the attempt to get in is. */
+/** Sets the state of the join attempt. */
 export function setJoining(solo: Solo, joining: Joining): void {
   const { lobby } = solo.health();
   if (lobby !== null) solo.setHealth({ lobby: { ...lobby, joining } });
 }
 
-/** A member of that name, apart from what is named. */
+/** Builds a peer member with optional overrides. */
 export function aColleague(name: string, fields: Partial<Member> = {}): Member {
   return {
     id: `node-${name}`,

@@ -3,7 +3,7 @@ import { onTestFinished, vi } from 'vitest';
 
 type Native = { addRootCerts: () => void };
 
-/** Counts, until the test ends, how often a context for TLS is given the public authorities that Node comes with. */
+/** Counts how often Node's root certificates are added to a TLS context during the test. */
 export function watchPublicAuthorities(): () => number {
   const native = Object.getPrototypeOf(createSecureContext({ ca: [] }).context) as Native;
   const added = vi.spyOn(native, 'addRootCerts');

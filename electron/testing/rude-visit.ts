@@ -1,4 +1,4 @@
-/** One connection of somebody who speaks real TLS, spoils it on the wire, and leaves without manners. */
+/** A fuzzing client that speaks real TLS, corrupts it on the wire and disconnects abruptly. */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { setImmediate as turn, setTimeout as pause } from 'node:timers/promises';
@@ -9,7 +9,7 @@ import { MAX_PIPELINED } from '../http/plugins/protocol.ts';
 const record = (type: number, length: number) =>
   Buffer.concat([Buffer.from([type, 3, 3, length >> 8, length & 255]), Buffer.alloc(length)]);
 
-/** The pieces in which those bytes are sent instead. */
+/** Each returns the chunks to send in place of `bytes`. */
 const HARMS = {
   none: (bytes) => [bytes],
   split: (bytes, at) => [bytes.subarray(0, at), bytes.subarray(at, at + 1), bytes.subarray(at + 1)],
@@ -33,19 +33,19 @@ const keyOf = <K extends string>(table: Record<K, unknown>) =>
 
 export const rudeness = fc.record({
   harm: keyOf(HARMS),
-  /** Which write of TLS is harmed, if it comes to so many: the first two are the handshake. */
+  /** Index of the TLS write to corrupt. The first two are the handshake. */
   write: fc.nat(3),
   at: fc.oneof(fc.nat(10), fc.nat(2_000)),
-  /** How long an answer is waited for that may never come: drawn, so that the end meets the other side at any point. */
+  /** How long to wait for a response. Randomised so that the disconnect hits the server at any stage. */
   patienceMs: fc.constantFrom(0, 2, 20, 200),
   end: keyOf(ENDS),
 });
 type Rudeness = typeof rudeness extends fc.Arbitrary<infer T> ? T : never;
 
-/** How far it came: a finished handshake, an alert of the other side's TLS, something decrypted. */
+/** Milestones: handshake completed, TLS alert received, application data received. */
 export type Reached = 'secured' | 'alerted' | 'answered';
 
-/** Resolves once it has left; `socket`, which is connected, may be half open then. */
+/** Runs one fuzzed session on a connected socket, which may be left half open. */
 export async function visitRudely(
   socket: Socket,
   secure: (line: Duplex) => TLSSocket,
@@ -85,7 +85,7 @@ export async function visitRudely(
   return reached;
 }
 
-/** What is written at once to the port for devices. */
+/** Generates raw, possibly pipelined requests for the device port. */
 export function rudeRequests(port: number, token: string): fc.Arbitrary<string> {
   const request = (asked: string, ...headers: string[]) =>
     [`${asked} HTTP/1.1`, `Host: 127.0.0.1:${port}`, ...headers, '\r\n'].join('\r\n');
@@ -106,9 +106,9 @@ export function rudeRequests(port: number, token: string): fc.Arbitrary<string> 
       weight: 3,
       arbitrary: fc.tuple(fc.constantFrom(post, ...single), times).map(([one, n]) => one.repeat(n)),
     },
-    // A file ends with a write of nothing.
+    // A file response ends with an empty write.
     { weight: 3, arbitrary: fc.constantFrom(1, 8).map((n) => request('GET /', bearer).repeat(n)) },
-    // A body that waits behind an answer without end makes HTTP stop reading.
+    // A body queued behind an endless response makes the HTTP server stop reading.
     {
       weight: 1,
       arbitrary: fc.nat(50_000).map((n) => request('GET /api/v2/events', bearer) + post + ' '.repeat(n)),

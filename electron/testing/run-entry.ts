@@ -1,4 +1,4 @@
-/** Built entries (dist/node, see build/test-build.ts) as processes that a test can look at. */
+/** Runs built entry points from dist/node as observable processes. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { RunningProcess } from './running-process.ts';
@@ -11,13 +11,13 @@ export type RunningEntry = RunningProcess;
 export type EntryOptions = Omit<ProcessOptions, 'ipc'> &
   Readonly<{
     args?: readonly string[];
-    /** To Node itself, before the entry. */
+    /** Node flags, placed before the entry point. */
     nodeArgs?: readonly string[];
-    /** Commands of a POSIX shell that becomes the process, to set its limits. */
+    /** POSIX shell commands to run before `exec`, for example to set limits. */
     shell?: string;
   }>;
 
-/** PRINTRAFT_TEST_DIST names another build, for work on this one while that one is under test. */
+/** PRINTRAFT_TEST_DIST selects another build, so that dist/ can be rebuilt while tests run. */
 export const DIST = process.env.PRINTRAFT_TEST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url));
 
 export function runEntry(name: EntryName, options: EntryOptions = {}): RunningEntry {

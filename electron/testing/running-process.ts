@@ -1,4 +1,4 @@
-/** A process that a test started and can look at: what it said, whether it lives, how it ended. */
+/** A child process whose output, liveness and exit status a test can inspect. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -6,22 +6,22 @@ import { setImmediate as turn } from 'node:timers/promises';
 export type Ended = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>;
 
 export type ProcessOptions = Readonly<{
-  /** Beside this process's own environment; undefined takes a variable away. */
+  /** Merged into this process's environment. `undefined` unsets a variable. */
   env?: Readonly<Record<string, string | undefined>>;
   cwd?: string;
-  /** True leaves stdin open for `type`; otherwise there is none. */
+  /** Keeps stdin open for `type`. */
   stdin?: boolean;
-  /** True gives it Node's channel to its parent, for `sent`. */
+  /** Opens an IPC channel for `waitForMessage`. */
   ipc?: boolean;
-  /** True makes it the head of a group (POSIX), of which nothing is left once it is gone. */
+  /** Starts a POSIX process group, which is killed when the process exits. */
   group?: boolean;
 }>;
 
-/** For whatever a process says, its start included, on a machine that has much else to do. */
+/** Allows for process startup on a busy machine. */
 const PATIENCE_MS = 60_000;
 
 const alive = new Set<ChildProcess>();
-// A test run that ends early leaves nobody behind.
+// Leave no orphans if the test run exits early.
 process.on('exit', () => {
   for (const child of alive) child.kill('SIGKILL');
 });
@@ -30,12 +30,12 @@ function killGroup(leader: number): void {
   try {
     process.kill(-leader, 'SIGKILL');
   } catch {
-    // Nobody is left of it.
+    // The group has already exited.
   }
 }
 
 export class RunningProcess {
-  /** Resolves when the process is gone and everything that it wrote has arrived. */
+  /** Resolves once the process has exited and all its output has been read. */
   readonly ended: Promise<Ended>;
   readonly #child: ChildProcess;
   #stdout = '';
@@ -54,10 +54,10 @@ export class RunningProcess {
       detached: isGroup,
     });
     this.#child = child;
-    // A killed Electron leaves its network process, with one of the system's few inotify instances.
+    // A killed Electron orphans its network process, which holds a scarce inotify instance.
     if (isGroup) child.once('exit', () => killGroup(this.pid));
     alive.add(child);
-    // It may end before it has read everything.
+    // The process may exit before reading all its input.
     child.stdin?.on('error', () => undefined);
     child.stdout?.setEncoding('utf8').on('data', (text: string) => {
       this.#stdout += text;
@@ -73,7 +73,7 @@ export class RunningProcess {
     });
     this.ended = new Promise((resolve, reject) => {
       child.once('error', reject);
-      // Chromium's other processes hold an app's pipes and channel too, and one of them may outlive a killed app.
+      // Chromium's helper processes share the pipes and may outlive the app, so `close` may never fire.
       child.once(ipc ? 'exit' : 'close', (code: number | null, signal: NodeJS.Signals | null) => {
         alive.delete(child);
         void this.#heardOut().then(() => {
@@ -102,45 +102,45 @@ export class RunningProcess {
     return !this.#isEnded;
   }
 
-  /** Writes to its stdin. */
+  /** Writes to stdin. */
   type(text: string): void {
     this.#child.stdin?.write(text);
   }
 
-  /** Nothing more will be typed. */
+  /** Closes stdin. */
   endInput(): void {
     this.#child.stdin?.end();
   }
 
-  /** Without waiting for what comes of it. */
+  /** Sends a signal without waiting. */
   signal(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
   }
 
-  /** Resolves when the process is gone; at once if it was. */
+  /** Resolves once the process has exited. */
   async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<Ended> {
     if (!this.#isEnded) this.#child.kill(signal);
     return this.ended;
   }
 
-  /** Resolves with the match once stdout or stderr has it. Rejects if the process ends before, or after `limitMs`. */
+  /** Resolves with the first match in stdout or stderr. Rejects on exit or after `limitMs`. */
   said(pattern: RegExp, limitMs = PATIENCE_MS): Promise<RegExpExecArray> {
     const found = () => pattern.exec(this.#stdout) ?? pattern.exec(this.#stderr);
-    return this.#comes(`did not say ${String(pattern)}`, found, limitMs);
+    return this.#comes(`did not print ${String(pattern)}`, found, limitMs);
   }
 
-  /** Resolves once it sent this over the channel; rejects like `said`. */
+  /** Resolves once the process has sent this IPC message. Rejects like `waitForOutput`. */
   async sent(message: unknown, limitMs = PATIENCE_MS): Promise<void> {
     const found = () => (this.#messages.includes(message) ? message : null);
     await this.#comes(`did not send ${String(message)}`, found, limitMs);
   }
 
-  /** Resolves once all is read that lay in the pipes and the channel when the process was gone. */
+  /** Resolves once the output and messages buffered at exit have been read. */
   async #heardOut(): Promise<void> {
     const heard = () => this.#stdout.length + this.#stderr.length + this.#messages.length;
     for (let before = -1; before !== heard();) {
       before = heard();
-      // In this turn of the event loop they may have been looked at already.
+      // Wait two turns, because this turn's poll phase may be over.
       await turn();
       await turn();
     }
@@ -154,7 +154,7 @@ export class RunningProcess {
         act();
       };
       const fail = (when: string) =>
-        reject(new Error(`${otherwise} ${when}; said: ${this.#stdout}${this.#stderr}`));
+        reject(new Error(`${otherwise} ${when}; output: ${this.#stdout}${this.#stderr}`));
       const look = () => {
         const it = found();
         if (it !== null) finish(() => resolve(it));

@@ -1,4 +1,4 @@
-/** A shop of real workstations, each its own process with its own directory and free ports of 127.0.0.1. */
+/** A shop of real workstation processes, each with its own data directory and loopback ports. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,19 +11,19 @@ import { type Ended, RunningProcess } from './running-process.ts';
 import { until } from './until.ts';
 
 export type ShopOptions = Readonly<{
-  /** How many workstations; they have the numbers 1 to this. */
+  /** Number of workstations, which are numbered from 1. */
   workstations?: number;
-  /** What the shop and each of them is called, where that matters. */
+  /** Names of the shop and its workstations. */
   called?: Readonly<{ shop: string; workstation: (number: number) => string }>;
-  /** What each process gets in its environment beside this one's, asked anew at each start. */
+  /** Extra environment variables, evaluated at each start. */
   env?: (number: number) => Readonly<Record<string, string>>;
-  /** Which of them are the app, with its window; the others run without one. */
+  /** Selects the workstations that run the desktop app. The rest are headless. */
   apps?: (number: number) => boolean;
-  /** Another program for each than today's, asked anew at each start; null for today's. */
+  /** An alternative program, or null for the current build. Evaluated at each start. */
   program?: (number: number) => string | null;
-  /** What runs that other program; this process's Node unless it says so. */
+  /** Runtime for `program`. Defaults to this process's Node. */
   runtime?: string;
-  /** Further flags for each, as Chromium's are for an app. */
+  /** Extra flags, such as Chromium's for an app. */
   flags?: (number: number) => readonly string[];
 }>;
 
@@ -34,10 +34,10 @@ type Place = Readonly<{ host: string; port: number }>;
 type Member = Readonly<{ id: string; name: string; http: Place; link: Place }>;
 
 const NodeStatus = z.object({ leader: z.object({ node_id: z.string() }).nullable() });
-/** A process that was stopped with SIGSTOP accepts connections and never answers. */
+/** A process paused by SIGSTOP accepts connections but never responds. */
 const ANSWER_MS = 2_000;
 
-/** Lays out the shop; starts nobody. */
+/** Provisions the shop without starting it. */
 export async function createShop(options: ShopOptions = {}): Promise<ShopProcesses> {
   const {
     workstations = 3,
@@ -66,7 +66,7 @@ export async function createShop(options: ShopOptions = {}): Promise<ShopProcess
   return new ShopProcesses(directory, members, { env, apps, flags, program, runtime });
 }
 
-/** Lays it out and starts all; resolves when each answers HTTP and all agree on a leader. */
+/** Provisions and starts the shop. Resolves once all workstations serve HTTP and agree on a leader. */
 export async function startShop(options: ShopOptions = {}): Promise<ShopProcesses> {
   const shop = await createShop(options);
   try {
@@ -80,7 +80,7 @@ export async function startShop(options: ShopOptions = {}): Promise<ShopProcesse
 }
 
 export class ShopProcesses {
-  /** Holds everything that the shop has on disk; removed by `stopAll`. */
+  /** Directory with all of the shop's data. Removed by `stopAll`. */
   readonly root: string;
   readonly numbers: readonly number[];
   readonly #members: readonly Member[];
@@ -94,14 +94,16 @@ export class ShopProcesses {
     this.numbers = members.map((_, n) => n + 1);
   }
 
-  /** Resolves when it answers HTTP, and an app's window is there. Rejects with what it said if it ends instead. */
+  /**
+   * Resolves once the workstation serves HTTP and any window is open. Rejects with its output if it exits.
+   */
   async start(number: number): Promise<void> {
     const child = this.spawn(number);
     if (child instanceof RunningApp) await child.ready();
     else await child.said(/ · http:\/\//);
   }
 
-  /** Starts the process and does not wait for its answer. */
+  /** Starts the process without waiting for it. */
   spawn(number: number): RunningProcess {
     const { id, http, link } = this.#member(number);
     if (this.isRunning(number)) throw new Error(`workstation ${number} is running`);
@@ -113,7 +115,7 @@ export class ShopProcesses {
       join(this.root, 'cluster.json'),
     ];
     args.push('--node', id, '--http', `${http.host}:${http.port}`, '--link', `${link.host}:${link.port}`);
-    // Where this is set, Node reads those and all public authorities before it runs anything; a workstation asks none.
+    // This variable makes Node load all root certificates at startup, which a workstation does not need.
     const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#starting.env(number) };
     const program = this.#starting.program(number);
     const child = this.#starting.apps(number)
@@ -129,7 +131,7 @@ export class ShopProcesses {
     await Promise.all(this.numbers.filter((number) => !this.isRunning(number)).map((n) => this.start(n)));
   }
 
-  /** Resolves when the process is gone; its directory stays. */
+  /** Resolves once the process has exited. Keeps its data directory. */
   kill(number: number, signal: NodeJS.Signals = 'SIGKILL'): Promise<Ended> {
     return this.process(number).kill(signal);
   }
@@ -138,7 +140,7 @@ export class ShopProcesses {
     await Promise.all([...this.#processes.values()].map((child) => child.kill(signal)));
   }
 
-  /** Sends SIGSTOP, SIGCONT or the like, and does not wait. */
+  /** Sends a signal such as SIGSTOP or SIGCONT without waiting. */
   signal(number: number, signal: NodeJS.Signals): void {
     this.process(number).signal(signal);
   }
@@ -148,30 +150,30 @@ export class ShopProcesses {
     await this.start(number);
   }
 
-  /** Kills what runs and removes everything. */
+  /** Kills all processes and removes their data. */
   async stopAll(): Promise<void> {
     await this.killAll();
     await rm(this.root, { recursive: true, force: true });
   }
 
-  /** Where its console and REST answer, without a slash at the end. */
+  /** Origin of the web UI and REST API, without a trailing slash. */
   url(number: number): string {
     const { host, port } = this.#member(number).http;
     return `http://${host}:${port}`;
   }
 
-  /** The ports of its console and of its links. */
+  /** The HTTP and transport ports. */
   ports(number: number): readonly number[] {
     const { http, link } = this.#member(number);
     return [http.port, link.port];
   }
 
-  /** Its data directory. */
+  /** The data directory. */
   directory(number: number): string {
     return join(this.root, String(number));
   }
 
-  /** Its node's id, as /NodeStatus names it. */
+  /** The node id, as reported by /NodeStatus. */
   id(number: number): string {
     return this.#member(number).id;
   }
@@ -180,7 +182,7 @@ export class ShopProcesses {
     return this.process(number).pid;
   }
 
-  /** What it has said since its last start. */
+  /** Error output since the last start. */
   stderr(number: number): string {
     return this.process(number).stderr;
   }
@@ -189,21 +191,21 @@ export class ShopProcesses {
     return this.#processes.get(number)?.isRunning ?? false;
   }
 
-  /** The process that was started last under this number. */
+  /** The workstation's most recently started process. */
   process(number: number): RunningProcess {
     const child = this.#processes.get(number);
     if (child === undefined) throw new Error(`workstation ${number} was never started`);
     return child;
   }
 
-  /** The same, where it is the app. */
+  /** Like `process`, for a desktop app. */
   app(number: number): RunningApp {
     const child = this.process(number);
     if (!(child instanceof RunningApp)) throw new Error(`workstation ${number} has no window`);
     return child;
   }
 
-  /** The number of the one that itself and every other workstation that answers call the leader; else null. */
+  /** The leader's number if all responding workstations agree on a running one, otherwise null. */
   async leader(): Promise<number | null> {
     const running = this.numbers.filter((number) => this.isRunning(number));
     const named = (await Promise.all(running.map((number) => this.#leaderAt(number)))).filter(
@@ -215,12 +217,12 @@ export class ShopProcesses {
     return this.isRunning(number) ? number : null;
   }
 
-  /** Resolves with the leader's number once there is one that all agree on. */
+  /** Resolves with the leader's number once all workstations agree. */
   untilLed(): Promise<number> {
     return until('a leader that all agree on', () => this.leader());
   }
 
-  /** The id that it names; null: none; undefined: no answer. */
+  /** The leader id a workstation reports: null if none, undefined if it does not respond. */
   async #leaderAt(number: number): Promise<string | null | undefined> {
     try {
       const response = await fetch(`${this.url(number)}/NodeStatus`, {

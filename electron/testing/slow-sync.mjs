@@ -1,8 +1,7 @@
 /**
- * A disk that is slow to sync: `node --import ./slow-sync.mjs …` with PRINTRAFT_SYNC_MS=<ms>. Each fsync and fdatasync
- * that does not hold the event loop takes that much longer, one after the other, as on one disk.
- * With PRINTRAFT_SYNC_PIPE=<path> they hang while a named pipe is there, and hold a thread of the
- * pool as a disk does that does not answer (`hanging-disk.ts`).
+ * Simulates a slow disk: `node --import ./slow-sync.mjs …`. With PRINTRAFT_SYNC_MS=<ms>, asynchronous fsync
+ * and fdatasync calls are serialised and each is delayed by that long. With PRINTRAFT_SYNC_PIPE=<path>, they
+ * block a thread pool thread while that named pipe exists, like a stalled disk (`stallable-disk.ts`).
  */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -14,7 +13,7 @@ if (ms > 0 || pipe !== undefined) await slowDown();
 
 async function slowDown() {
   let turn = Promise.resolve();
-  // Mostly there is no pipe.
+  // The pipe usually does not exist.
   const wait = () => (pipe === undefined ? pause(ms) : fs.promises.readFile(pipe).catch(() => undefined));
   const delayed = () => (turn = turn.then(wait));
 

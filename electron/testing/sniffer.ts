@@ -1,4 +1,4 @@
-/** Takes down every packet that passes a switch. Node has no such socket; Python has. */
+/** Captures every packet on a switch. Uses Python because Node has no raw sockets. */
 import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import type { Switch } from '../discovery/testing/namespaces.ts';
@@ -16,11 +16,11 @@ with open(sys.argv[1], 'wb') as out:
         out.flush()
 `;
 
-/** Whether there is a Python here. Says so where not. */
+/** Whether Python is available. */
 export const maySniff = spawnSync('python3', ['--version']).status === 0;
-if (!maySniff) console.warn('NOT TESTED: what passes a network can be taken down with python3 only.');
+if (!maySniff) console.warn('NOT TESTED: packet capture requires python3.');
 
-/** Resolves when it listens; `upTo` resolves with all that it heard, once that text was among it. */
+/** Resolves once capturing has started. `upTo` waits for `text` to appear and returns the capture. */
 export async function sniff(
   lan: Switch,
   file: string,

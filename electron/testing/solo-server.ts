@@ -1,6 +1,7 @@
 /**
- * Serves the sample shop from memory: REST, the console in dist/renderer and its WebSocket.
- * `node --import tsx electron/testing/solo-server.ts [port]`; a line on stdin sets the mode (`readingOnly`, `alone`, …).
+ * Serves the sample shop from memory: REST, the web UI in dist/renderer and its WebSocket.
+ * Usage: `node --import tsx electron/test/support/solo-server.ts [port]`. A line on stdin sets the mode
+ * (`readingOnly`, `alone`, …).
  */
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,7 @@
-/** A workstation of one, in memory: the domain without disk, log or network, for tests of what looks at it. */
+/**
+ * A standalone in-memory workstation for API and UI tests: the real domain logic without disk, log or
+ * network.
+ */
 import { type Action, DONE, type Managed } from '../../shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../workstation-interface.ts';
@@ -10,21 +13,24 @@ import { type CommandInput, CommandSchema } from '../../shared/domain/commands.t
 import { type Health, type Member, NO_SHOP } from '../../shared/contract/health.ts';
 
 export type Solo = Workstation & {
-  /** In `readingOnly`, `starting` and `noShop` execute and barrier reject with Unavailable and there is no leader. */
+  /**
+   * In `readingOnly`, `starting` and `noShop` there is no leader, and `execute` and `barrier` reject with
+   * Unavailable.
+   */
   setMode(mode: Health['mode']): void;
-  /** Replaces parts of what `health` tells, apart from the mode. */
+  /** Overrides fields of `health`. */
   setHealth(patch: Partial<Health>): void;
-  /** What was asked of `manage` so far. */
+  /** Actions passed to `manage` so far. */
   readonly managed: readonly Action[];
-  /** From now on `manage` answers so; at first everything is done, and nothing changes. */
+  /** Sets the handler for `manage`. By default every action succeeds without effect. */
   answerManage(answer: (action: Action) => Managed | Promise<Managed>): void;
-  /** The next `execute` is not carried out, but rejects with this. */
+  /** Makes the next `execute` reject with `error`. */
   failNext(error: Error): void;
-  /** Tells the watchers that the state was replaced as a whole. */
+  /** Notifies watchers that the whole state was replaced. */
   replaceState(): void;
-  /** How many watchers of changes there are now. */
+  /** Number of change watchers. */
   readonly watchers: number;
-  /** How many want to know how it is. */
+  /** Number of health watchers. */
   readonly healthWatchers: number;
 };
 

@@ -1,7 +1,10 @@
-/** A slow machine: a process that gets its processor only part of the time. */
+/** Simulates a slow machine by pausing a process periodically. */
 import type { ShopProcesses } from './shop-processes.ts';
 
-/** From now on that workstation runs so long, and then stands still so long, ms. Returns how to end it. */
+/**
+ * Alternately runs the workstation for `awakeMs` and pauses it for `asleepMs`. Returns a function that stops
+ * this.
+ */
 export function starve(shop: ShopProcesses, number: number, awakeMs: number, asleepMs: number): () => void {
   let timer: NodeJS.Timeout;
   const sleep = () => {

@@ -1,18 +1,16 @@
 /**
- * A recording file layer: `node --import ./unsynced.mjs …` with PRINTRAFT_SYNC_JOURNAL=<file>. A
- * process killed with -9 leaves everything it wrote to the kernel; a power failure does not. What is
- * journaled here lets `cutUnsynced` (cut-unsynced.ts) take away, after the kill, what no fsync covered.
- *
- * One JSON object a line:
- *   {op:'base', ino, size}            a file that was there before is about to be written; this much is durable
- *   {op:'create', id, path, ino}      a file was created; nothing of it is durable yet
- *   {op:'sync', ino, size}            a sync of a file ended; it covers `size`, measured before it began
- *   {op:'mkdir', id, path}
- *   {op:'rename', id, from, to, over} `over`: where the file that it replaced was kept, or null
- *   {op:'unlink', id, path, grave}    `grave`: where the file was kept, or null
- *   {op:'syncdir', path, upto}        a directory's sync ended; it covers this process's ids up to `upto`
- * Ids are `<pid>:<count>`; several processes may share one journal. Changes of bytes in place are not
- * modelled: nothing here is written that way.
+ * Journals file operations: `node --import ./unsynced.mjs …` with PRINTRAFT_SYNC_JOURNAL=<file>. Unsynced
+ * writes survive kill -9 but not a power loss, so `simulatePowerLoss` uses the journal to discard them after
+ * a kill. Each line is one JSON object:
+ * - {op:'base', ino, size}: an existing file is about to be written; `size` bytes are durable
+ * - {op:'create', id, path, ino}: a file was created and is not yet durable
+ * - {op:'sync', ino, size}: a file sync finished, covering the size at its start
+ * - {op:'mkdir', id, path}
+ * - {op:'rename', id, from, to, over}: `over` is a backup of the replaced file, or null
+ * - {op:'unlink', id, path, grave}: `grave` is a backup of the file, or null
+ * - {op:'syncdir', path, upto}: a directory sync finished, covering this process's ids up to `upto`\nIds are
+ * `<pid>:<count>`, so processes can share a journal. In-place overwrites are not modelled, because the app
+ * makes none.
  */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -32,9 +30,9 @@ async function record(journalFile) {
   real.mkdirSync(graves, { recursive: true });
 
   let count = 0;
-  /** Paths of open descriptors, to name directories. */
+  /** Paths by file descriptor, to identify synced directories. */
   const paths = new Map();
-  /** Paths whose file is known to the journal. */
+  /** Paths already in the journal. */
   const known = new Set();
 
   const say = (line) => real.writeSync(journal, `${JSON.stringify(line)}\n`);
@@ -47,7 +45,7 @@ async function record(journalFile) {
         : null;
   const look = (path) => real.statSync(path, { throwIfNoEntry: false });
 
-  /** Before something that may create or change the file at `path`; returns what to do afterwards. */
+  /** Call before an operation that may create or change a file. Returns a callback to run afterwards. */
   function writing(given, truncates) {
     const path = absolute(given);
     if (path === null || (known.has(path) && !truncates)) return () => {};
@@ -67,7 +65,7 @@ async function record(journalFile) {
     };
   }
 
-  /** Keeps a file that is about to lose its name. */
+  /** Backs up a file that is about to be removed or replaced. */
   function bury(path) {
     const grave = join(graves, id().replace(':', '-'));
     try {
@@ -75,7 +73,7 @@ async function record(journalFile) {
       return grave;
     } catch (error) {
       if (error.code !== 'EXDEV') return null;
-      // The journal lies on another disk.
+      // The journal is on another file system.
       real.copyFileSync(path, grave);
       return grave;
     }

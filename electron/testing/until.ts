@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** How often a condition about another process is looked at: nothing there could send an event here. */
+/** Conditions are polled because they usually concern another process. */
 const LOOK_MS = 20;
-/** How long a machine that has much else to do may need for what takes a moment. */
+/** Generous, to allow for a busy machine. */
 const PATIENCE_MS = 30_000;
 
 /**
- * Resolves with what `condition` gives once that is neither null nor undefined nor false.
- * Rejects after `limitMs`; what the condition itself rejects with passes through.
+ * Polls `condition` and resolves with its first result other than null, undefined or false. Rejects after
+ * `limitMs`, or if the condition throws.
  */
 export async function until<T>(
   what: string,

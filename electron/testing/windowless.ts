@@ -1,4 +1,4 @@
-/** An environment in which `npm start` shows no window, whatever display there is, on every system. */
+/** Environment variables that make `npm start` run headless on any platform. */
 export const WINDOWLESS = {
   DISPLAY: undefined,
   WAYLAND_DISPLAY: undefined,

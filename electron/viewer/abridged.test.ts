@@ -11,7 +11,7 @@ const cancel = (used: unknown[]) => ({ type: 'job.cancel', id: 'J', used });
 const batch = (commands: readonly unknown[]) => ({ type: 'batch', commands });
 const USED = { print: 'P', usedMg: 1 };
 
-/** Every list that a JSON schema names: how long it may be, and within how many objects it lies. */
+/** The maximum length and object depth of every array in a JSON schema. */
 function listsIn(schema: unknown, depth = 0): { most: number; depth: number }[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const { type, maxItems = Infinity } = schema as { type?: unknown; maxItems?: number };
@@ -21,8 +21,8 @@ function listsIn(schema: unknown, depth = 0): { most: number; depth: number }[] 
   return type === 'array' ? [{ most: maxItems, depth }, ...within] : within;
 }
 
-describe('a command that is abridged', () => {
-  it('is read as it would have been, or refused', () => {
+describe("truncateCommand", () => {
+  it("does not change the result of parsing", () => {
     fc.assert(
       fc.property(commandLogs, fc.array(fc.jsonValue(), { maxLength: 1 }), (log, strange) => {
         for (const command of [...log, ...strange, batch([...log, ...strange, ...log])])
@@ -37,7 +37,7 @@ describe('a command that is abridged', () => {
   it.each([
     ['list', LONGEST_LIST, (count: number) => cancel(many(count, USED))],
     ['batch', MAX_BATCH, (count: number) => batch(many(count, cancel([])))],
-  ])('keeps the longest %s, and a longer one stays too long', (_what, most, of) => {
+  ])("keeps a maximum-length %s and leaves a longer one invalid", (_what, most, of) => {
     expect(abridged(of(most))).toEqual(of(most));
     expect(CommandSchema.safeParse(abridged(of(most * 9))).error?.issues).toMatchObject([
       { code: 'too_big' },
@@ -49,17 +49,17 @@ describe('a command that is abridged', () => {
     ['a deep list', { type: 'spool.create', filament: { product: { moreHexes: many(600_000, 0) } } }],
     ['a batch', batch(many(900_000, 0))],
     ['a batch of lists', batch(many(400, cancel(many(200, {}))))],
-  ])('has few faults where %s has very many', (_what, command) => {
+  ])("limits the validation issues of %s with very many", (_what, command) => {
     expect(JSON.stringify(abridged(command)).length).toBeLessThan(1_000);
     expect(CommandSchema.safeParse(abridged(command)).success).toBe(false);
   });
 
-  it('keeps its other fields where it only looks like a batch', () => {
+  it("preserves the other fields of a batch-like value", () => {
     const edit = { ...batch([]), note: 'Beside the door' };
     expect(abridged(edit)).toEqual(edit);
   });
 
-  it('has no list that may be longer, or lies too deep to be found', () => {
+  it("uses length and depth limits that match the command schema", () => {
     const lists = listsIn(z.toJSONSchema(SingleSchema, { io: 'input' }));
     expect(Math.max(...lists.map(({ most }) => most))).toBe(LONGEST_LIST);
     expect(Math.max(...lists.map(({ depth }) => depth))).toBe(DEEPEST_LIST);

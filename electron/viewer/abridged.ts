@@ -1,22 +1,22 @@
 /**
- * Of a command that cannot be right, as much as tells why. A schema looks at every item before it looks at a list's length, and
- * keeps all that is wrong: for 100,000 of them that takes seconds, and overflows the stack.
+ * Truncates an invalid command so that it is cheap to reject. Zod validates every item before an array's
+ * length and collects all issues, which for 100,000 items takes seconds and overflows the stack.
  */
 import { type Fields, isFields } from '../../shared/contract/fields.ts';
 import { MAX_BATCH, SingleSchema } from '../../shared/domain/commands.ts';
 
-/** No list in a command that does one thing may be longer. */
+/** Maximum length of any list in a single command. */
 export const LONGEST_LIST = 200;
-/** Nor lie within more objects: `filament.product.moreHexes` of a new spool does. */
+/** Maximum object depth of a list, reached by `filament.product.moreHexes` in `spool.create`. */
 export const DEEPEST_LIST = 3;
 
 const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
   isFields(value) && value['type'] === 'batch' && Array.isArray(value['commands']);
 
 /**
- * What the schema of commands takes or refuses just as it would `command`: lists end with their first item too many, and a
- * batch with its first misshapen command.
- * @param command as it came, of any shape; it is not changed
+ * Returns a value that the command schema accepts or rejects exactly as it would `command`. Lists are cut
+ * after their first excess item, and a batch after its first invalid command.
+ * @param command untrusted input, which is not modified
  */
 export function abridged(command: unknown): unknown {
   if (!isBatch(command)) return withShortLists(command);
@@ -25,7 +25,7 @@ export function abridged(command: unknown): unknown {
     commands.push(withShortLists(each));
     if (!SingleSchema.safeParse(commands.at(-1)).success) break;
   }
-  // An object stays one.
+  // `truncateLists` returns an object when given one.
   return { ...(withShortLists(command) as Fields), commands };
 }
 

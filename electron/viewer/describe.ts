@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-/** Issues told at most; a caller mends one after the other anyway. */
+/** Callers fix issues one at a time, so reporting a few is enough. */
 const MAX_ISSUES = 5;
 
 const TYPE_WORDS: Readonly<Record<string, string>> = {
@@ -12,7 +12,7 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
   array: 'a list',
 };
 
-/** What is wrong with one value, in words for whoever sent it. */
+/** Formats one validation issue for the client. */
 export function wordIssue(issue: z.core.$ZodIssue): string {
   if (issue.code === 'invalid_type') return `must be ${TYPE_WORDS[issue.expected] ?? issue.expected}`;
   if (issue.code === 'invalid_value') return `must be one of ${issue.values.map(String).join(', ')}`;
@@ -20,7 +20,7 @@ export function wordIssue(issue: z.core.$ZodIssue): string {
   return issue.message;
 }
 
-/** Says what is wrong and where, in one line: `path.to.field: what`, joined by `; `. */
+/** Formats issues on one line as `path.to.field: message`, joined by `; `. */
 export function describe(error: Readonly<{ issues: readonly z.core.$ZodIssue[] }>): string {
   const told = error.issues.slice(0, MAX_ISSUES).map((issue) => {
     const path = issue.path.map(String).join('.');

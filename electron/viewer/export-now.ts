@@ -2,7 +2,10 @@ import type { ExportName } from '../../shared/contract/files.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import { type ExportedFile, exportFile } from '../../shared/transfer/export-file.ts';
 
-/** A file of the records as they are when its first part is taken, however long the others take. */
+/**
+ * Exports from a read snapshot taken when the first part is read, so the file is consistent however long it
+ * takes.
+ */
 export function exportNow(what: ExportName | 'activity', shop: LiveState): ExportedFile {
   function* parts(): Generator<string, void> {
     const still = shop.still();

@@ -1,4 +1,4 @@
-/** What a viewer is told of what a workstation could not do. */
+/** Maps a workstation error to the failure sent to the client. */
 import type { Failure } from '../../shared/contract/protocol.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
 

@@ -1,4 +1,4 @@
-/** Files over a viewer's line, as a screen asks about them. */
+/** Import and export requests over a client connection. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Planned } from '../../shared/contract/files.ts';
 import { MAX_FILE_BYTES, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
@@ -14,7 +14,7 @@ import { createTextViewer } from './text.ts';
 
 type Told<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
 
-/** A screen's end of the line. */
+/** Opens the client side of a connection. */
 function open(solo: Solo, save?: Saver, log = testLogger()) {
   const told: string[] = [];
   const viewer = createTextViewer(
@@ -55,8 +55,8 @@ const plan = async (file: string | Uint8Array, kind: string | null = null): Prom
 
 const PRINTERS = 'ID,Maker,Model\nP1,Prusa,MK4S\nP2,Voron,2.4\n';
 
-describe('a file is looked at', () => {
-  it('and is what stands in it; nothing is done, and what is to be done comes back', async () => {
+describe("an import preview", () => {
+  it("detects the kind of file and returns commands without applying them", async () => {
     const planned = await plan(PRINTERS);
     expect(planned).toMatchObject({
       ...{ kind: 'printers', sure: true, counts: { creates: 2, changes: 0, same: 0, errors: 0 } },
@@ -70,13 +70,13 @@ describe('a file is looked at', () => {
     const answer = (await screen.ask('execute', { key: 'import-1', command, operator: 'Ada' })).result;
     expect(answer.ok).toBe(true);
     expect([...solo.shop.printers.keys()]).toEqual(['P1', 'P2']);
-    // As often as it is asked again: the connection may have been lost before the answer came.
+    // A retry, as after a lost connection, is not applied twice.
     await screen.ask('execute', { key: 'import-1', command, operator: 'Ada' });
     expect(solo.shop.archive.activity.length).toBe(2);
     expect(await plan(PRINTERS)).toMatchObject({ counts: { creates: 0, same: 2 }, commands: [] });
   });
 
-  it('or is what somebody says that it is', async () => {
+  it("uses an explicitly given kind", async () => {
     const planned = await plan('ID,Note\nP1,x\n', 'printers');
     expect(planned).toMatchObject({ kind: 'printers', sure: true, commands: [] });
     expect(planned.errors[0]).toMatchObject({ line: 2 });
@@ -85,16 +85,16 @@ describe('a file is looked at', () => {
   type Wrong = Readonly<{ line?: number; column?: string; message?: RegExp }>;
   it.each<[string, string | Uint8Array, Wrong]>([
     ['with a wrong cell', 'ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n', { line: 2, column: 'Slots' }],
-    ['that is no CSV', 'ID,Maker\n"P1,Prusa\n', { line: 2, column: '1' }],
+    ['that is not valid CSV', 'ID,Maker\n"P1,Prusa\n', { line: 2, column: '1' }],
     ['that is empty', '', { message: /^The file is empty\.$/ }],
-    ['of nothing that is known', 'x,y\n1,2\n', { message: /No known columns/ }],
-    ['of bytes', Uint8Array.of(1, 0, 2), { message: /not a text file/ }],
+    ['with unknown columns', 'x,y\n1,2\n', { message: /No known columns/ }],
+    ['with binary content', Uint8Array.of(1, 0, 2), { message: /not a text file/ }],
     [
-      'with letters of no encoding',
+      'with an invalid encoding',
       Uint8Array.of(0x49, 0x44, 0x0a, 0x81),
       { message: /^Line 2, character 1: The byte 129/ },
     ],
-  ])('%s is told with what is wrong and where, and leaves nothing to do', async (_what, file, error) => {
+  ])("of a file %s reports the error and its position, and returns no commands", async (_what, file, error) => {
     const planned = await plan(file);
     const { message, ...place } = error;
     expect(planned.errors[0]).toMatchObject(place);
@@ -102,24 +102,24 @@ describe('a file is looked at', () => {
     expect(planned.commands).toEqual([]);
   });
 
-  it('is told so that a window can say it in its own language', async () => {
+  it("returns error codes that the UI can translate", async () => {
     const [cell] = (await plan('ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n')).errors;
     expect(cell?.why).toEqual({ code: 'noNumber', params: { cell: 'many' } });
     const [whole] = (await plan('')).errors;
     expect(whole?.why).toEqual({ code: 'empty', params: {} });
-    // Programs are told the English sentence alone.
+    // API clients get only the English message.
     const told = toldOf({ ...noPlan([cell!]), warnings: [whole!] });
     for (const note of [...told.errors, ...told.warnings]) expect(note).not.toHaveProperty('why');
   });
 
-  it('that does more than can be done at once is refused whole', async () => {
+  it("rejects a file that exceeds one batch", async () => {
     const rows = Array.from({ length: 1_001 }, (_, n) => `P${n},Prusa,MK4S`).join('\n');
     const planned = await plan(`ID,Maker,Model\n${rows}\n`);
     expect(planned.commands).toEqual([]);
     expect(planned.errors[0]?.message).toMatch(/parts of 1000 rows/);
   });
 
-  it('of the greatest length comes through; one byte more is a bad request', async () => {
+  it("accepts a maximum-size file and rejects a larger one", async () => {
     const note = 'x'.repeat(MAX_FILE_BYTES - PRINTERS.length - 1);
     expect(await plan(`${PRINTERS}"${note}`)).toMatchObject({ kind: 'printers', commands: [] });
     const more = await screen.ask('plan', { kind: null, file: base64('x'.repeat(MAX_FILE_BYTES + 3)) });
@@ -127,10 +127,10 @@ describe('a file is looked at', () => {
   });
 });
 
-describe('the door', () => {
+describe("request validation", () => {
   const last = () => screen.told.at(-1) ?? '';
 
-  it('takes no more in parts than a file, and goes on afterwards', async () => {
+  it("rejects an oversized multipart message and keeps the connection usable", async () => {
     for (let n = 0; n <= MAX_LONG_TEXT_LENGTH / MAX_TEXT_LENGTH; n += 1)
       screen.viewer.receive(`+${'x'.repeat(MAX_TEXT_LENGTH - 1)}`);
     screen.viewer.receive('.');
@@ -143,7 +143,7 @@ describe('the door', () => {
     });
   });
 
-  it('keeps no room for files that were refused because too much else was asked', async () => {
+  it("does not leak preview slots when too many requests are pending", async () => {
     const pages = Array.from({ length: 100 }, () =>
       screen.ask('page', { archive: 'jobs', before: null, limit: 1 }),
     );
@@ -156,7 +156,7 @@ describe('the door', () => {
     expect(await plan(PRINTERS)).toMatchObject({ kind: 'printers' });
   });
 
-  it('looks at few files of one window at once, and at none of one that is closed', async () => {
+  it("limits concurrent previews and abandons them on close", async () => {
     const asked = [1, 2, 3].map(() => screen.ask('plan', { kind: null, file: base64(PRINTERS) }));
     const answers = await Promise.all(asked);
     expect(answers.map(({ error }) => error?.code)).toEqual([undefined, undefined, 'unavailable']);
@@ -171,7 +171,7 @@ describe('the door', () => {
     expect([left.told.length, logged]).toEqual([before, []]);
   });
 
-  it('takes a long text for a file or for many commands only', async () => {
+  it("accepts long messages only for files and batches", async () => {
     const action = { action: 'found', shop: 'x'.repeat(MAX_TEXT_LENGTH) };
     for (const part of partsOf(JSON.stringify({ id: 9, request: 'manage', params: { action } })))
       screen.viewer.receive(part);
@@ -185,16 +185,16 @@ describe('the door', () => {
     expect(solo.shop.printers.size).toBe(0);
   });
 
-  it('saves nothing where nobody can be asked where to, as in a browser', async () => {
+  it("rejects save requests from a client without a save dialog", async () => {
     expect((await screen.ask('save', { what: 'printers' })).error).toMatchObject({ code: 'badRequest' });
   });
 });
 
-describe('records are saved as a file', () => {
+describe("saving an export", () => {
   it.each([
     ['printers', 'printers.csv', /^\uFEFFID,Maker,Model/],
     ['everything', 'printraft.json', /^\{"format":"printraft-export"/],
-  ])('of %s by the app’s window', async (what, name, content) => {
+  ])("saves %s from the desktop app", async (what, name, content) => {
     const saved: string[] = [];
     screen = open(solo, (file) => {
       saved.push(file.name, [...file.parts].join(''));
@@ -206,7 +206,7 @@ describe('records are saved as a file', () => {
     expect(saved[1]).toMatch(content);
   });
 
-  it('and a table of the page’s own is no more than text in cells', async () => {
+  it("escapes formulas in client-supplied rows", async () => {
     let text = '';
     screen = open(solo, (file) => {
       text = [...file.parts].join('');

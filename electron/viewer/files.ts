@@ -1,4 +1,4 @@
-/** What a viewer asks about files: what one would bring in, and to keep one where the user says. */
+/** Handles clients' import preview and export requests. */
 import { Buffer } from 'node:buffer';
 import type { z } from 'zod';
 import {
@@ -17,16 +17,16 @@ import type { Workstation } from '../workstation-interface.ts';
 import { planFile, shownOf } from './plan-file.ts';
 import { inSlices } from './slices.ts';
 
-/** A file as it is to be saved: its usual name, and its text. */
+/** A default file name and the file's content. */
 export type FileToSave = Readonly<{ name: string; parts: Iterable<string> }>;
-/** Asks the user where to, and writes it there. Never rejects. */
+/** Prompts for a location and writes the file there. Never rejects. */
 export type Saver = (file: FileToSave) => Promise<Saved>;
 
 type Shop = Pick<Workstation, 'shop'>;
 
 /**
- * What bringing in a file would do to the shop as this workstation knows it.
- * @param signal ends the work: then it rejects
+ * Previews an import against the local state.
+ * @param signal aborts the work and rejects the promise
  */
 export async function planOf(
   { shop }: Shop,
@@ -50,7 +50,7 @@ export async function planOf(
   };
 }
 
-/** Records as a file that the user keeps. */
+/** Builds the export file for a save request. */
 export function fileOf(shop: LiveState, asked: z.output<typeof SaveParams>): FileToSave {
   if (asked.what === 'activity')
     return { name: exportFileName('activity'), parts: marked(writeCsv(asked.rows)) };

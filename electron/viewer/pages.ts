@@ -1,18 +1,20 @@
-/** Pages of an archive, read in slices, so that a long one keeps nobody waiting: its records are packed. */
+/** Reads archive pages in slices, so that decompression does not block the event loop. */
 import type { Workstation } from '../workstation-interface.ts';
 import type { Page, Requests } from '../../shared/contract/protocol.ts';
 import type { Archive, Archived, ArchiveName } from '../../shared/domain/model.ts';
 import type { z } from 'zod';
 import { ownTurn } from './turns.ts';
 
-/** Records read in one turn of the event loop. */
+/** Records read per event loop turn. */
 const SLICE = 40;
-/** A page ends with the record that makes it so long, in characters: one activity may tell of 500 spools. */
+/** A page ends once it reaches this many characters. One activity can list 500 spools. */
 const PAGE_LENGTH = 256 * 1024;
 
 type Asked = z.output<(typeof Requests)['page']>;
 
-/** The records in front of `before`, the newest first, as the archive is at this moment; fewer than asked for where they are large. */
+/**
+ * Returns the records before position `before`, newest first. Returns fewer than `limit` if they are large.
+ */
 export async function readPage(workstation: Pick<Workstation, 'shop'>, asked: Asked): Promise<Page> {
   const { length } = workstation.shop.archive[asked.archive];
   const end = Math.min(asked.before ?? length, length);
@@ -22,7 +24,7 @@ export async function readPage(workstation: Pick<Workstation, 'shop'>, asked: As
   for (let characters = 0; position > start && characters < PAGE_LENGTH;) {
     position -= 1;
     if ((end - position) % SLICE === 0) await ownTurn();
-    // Looked up anew each time: a snapshot may have put another state in its place.
+    // Look it up each time, because a snapshot may have replaced the state.
     const archive: Archive<Archived[ArchiveName]> = workstation.shop.archive[asked.archive];
     const record = archive.at(position);
     if (record === undefined) continue;

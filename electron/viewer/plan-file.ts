@@ -1,13 +1,12 @@
-/** A dry run of bringing in a file of records, of whichever kind: what would be made, changed and wrong. */
+/** Dry run of a file import: what it would create and change, and any errors. */
 import { type FileKind, type FileNote, type Planned, TOLD } from '../../shared/contract/files.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import { type FilePlan, fileSteps } from '../../shared/transfer/file.ts';
 import { inSlices } from './slices.ts';
 
 /**
- * What bringing in a file of that kind comes to, in slices of the event loop; too much to be done all at once is an
- * error like any other.
- * @param signal ends the work: then it rejects
+ * Plans an import in time slices. A file too large for one batch is reported as a plan error.
+ * @param signal aborts the work and rejects the promise
  */
 export async function planFile(
   kind: FileKind,
@@ -23,7 +22,7 @@ export async function planFile(
   }
 }
 
-/** What programs are told of a plan: of long lists the beginning, with how long they are. */
+/** Summarises a plan for API clients, with counts and truncated lists. */
 export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'commands'> {
   const { creates, changes, same, errors, warnings, ignored, left, leftOut } = plan;
   return {
@@ -41,7 +40,7 @@ export function toldOf(plan: FilePlan): Omit<Planned, 'kind' | 'sure' | 'command
   };
 }
 
-/** The same for a window, which says it in its own language. */
+/** Like `toApiSummary`, but keeps the codes that the UI translates. */
 export function shownOf(plan: FilePlan): ReturnType<typeof toldOf> {
   const { errors, warnings } = plan;
   return { ...toldOf(plan), errors: errors.slice(0, TOLD), warnings: warnings.slice(0, TOLD) };

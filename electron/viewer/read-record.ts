@@ -1,11 +1,13 @@
-/** One record, read as a viewer asks for it. */
 import type { z } from 'zod';
 import type { Requests, Results } from '../../shared/contract/protocol.ts';
 import type { Workstation } from '../workstation-interface.ts';
 
 type Asked = z.output<(typeof Requests)['read']>;
 
-/** Null: there is none of that id. Rejects with Unavailable where it is to be linearizable and cannot be. */
+/**
+ * Reads one record, or null if the id is unknown. Rejects with Unavailable if a linearizable read is not
+ * possible.
+ */
 export async function readRecord(
   workstation: Pick<Workstation, 'shop' | 'barrier' | 'appliedIndex'>,
   { table, id, consistency }: Asked,

@@ -17,7 +17,7 @@ function done(n: number, fields: Partial<Job> = {}): Job {
   });
 }
 
-/** A shop whose archives hold that, kept as a workstation keeps it, and as a list. */
+/** Two shops with these jobs: one with a segmented archive and one with a plain list. */
 function shopsOf(jobs: readonly Job[]) {
   const items = new Digest();
   const kept = new SegmentedArchive('jobs', items);
@@ -33,7 +33,7 @@ const known = { maker: '', model: '', note: '', print: null, openJobs: 0, retire
 const aPrinter = fresh('printers', { ...known, id: 'XL-1' });
 
 const ALL = { text: '', status: null, from: null, to: null, before: null, limit: 50 } as const;
-/** A clock that stands, so that no answer is cut short. */
+/** Keeps searches from reaching their time limit. */
 const stands = () => 0;
 type Asked = Partial<Parameters<typeof searchJobs>[1]>;
 
@@ -48,10 +48,10 @@ async function found(jobs: readonly Job[], asked: Asked): Promise<readonly strin
   return first ?? [];
 }
 
-describe('a search of what is long over', () => {
+describe("searchJobs", () => {
   const many = Array.from({ length: 1_000 }, (_, n) => done(n + 1));
 
-  it('finds by all that a job is known by, the newest first, whatever the case', async () => {
+  it("matches job fields case-insensitively, newest first", async () => {
     const jobs = [
       done(1, { customer: 'Straße & "Söhne"' }),
       ...many.slice(1, 600),
@@ -65,19 +65,19 @@ describe('a search of what is long over', () => {
     expect(await found(jobs, { text: 'completedAt' })).toEqual([]);
   });
 
-  it('lets through what became of a job, and when', async () => {
+  it("filters by status and completion time", async () => {
     const jobs = [...many.slice(0, 9), done(10, { status: 'Cancelled' })];
     expect(await found(jobs, { status: 'Cancelled' })).toEqual(['J-10']);
     expect(await found(jobs, { from: 3 * DAY, to: 5 * DAY })).toEqual(['J-4', 'J-3']);
   });
 
-  it('tells of a job that came in again only as it is now', async () => {
+  it("matches only the latest version of a job archived twice", async () => {
     const jobs = [done(1, { note: 'red' }), done(2), done(1, { note: 'blue' })];
     expect(await found(jobs, { text: 'red' })).toEqual([]);
     expect(await found(jobs, { text: 'blue' })).toEqual(['J-1']);
   });
 
-  it('finds a job for any printer by the one that printed it', async () => {
+  it("finds an unassigned job by the printer that printed it", async () => {
     const [, shop] = shopsOf([done(1, { printer: null, print: 'P-1' }), done(2)]);
     const print = { id: 'P-1', job: 'J-1', printer: 'XL-1', spool: 'S-1', startedAt: 1, endedAt: 2 };
     shop!.archive.prints.add(fresh('prints', { ...print, outcome: 'done', usedMg: 1 }));
@@ -86,7 +86,7 @@ describe('a search of what is long over', () => {
     expect(records.map(({ id }) => id)).toEqual(['J-1']);
   });
 
-  it('finds by several words, each of them wherever it stands, and by what is on the spool', async () => {
+  it("matches several words across fields, including the filament", async () => {
     const jobs = [done(1, { note: 'red hinge' }), done(2, { spool: 'S-2' }), done(3, { note: 'hinge' })];
     expect(await found(jobs, { text: 'part-1 hinge' })).toEqual(['J-1']);
     const [, shop] = shopsOf(jobs);
@@ -108,10 +108,10 @@ describe('a search of what is long over', () => {
     expect(await ask('orange hinge')).toEqual([]);
   });
 
-  it('answers after a moment with how far it came, and goes on from there', async () => {
+  it("returns a cursor at the time limit and resumes from it", async () => {
     const [shop] = shopsOf(many);
     let now = 0;
-    // Each look at the clock takes a millisecond.
+    // Each clock read advances time by 1 ms.
     const clock = () => (now += 1);
     const ids: string[] = [];
     const ends: number[] = [];
@@ -128,11 +128,11 @@ describe('a search of what is long over', () => {
     expect(ids).toEqual(wanted.reverse());
   });
 
-  it('does one slice of work in a turn of the event loop, however many look at once', async () => {
+  it("runs one slice per event loop turn across concurrent searches", async () => {
     const [shop] = shopsOf(many.map((job) => ({ ...job, printer: null, print: 'P-1' })));
     shop!.printers.set('XL-1', aPrinter);
     let now = 0;
-    // Each look into an archive takes a millisecond, as what is packed does on a slow computer.
+    // Each archive access takes 1 ms, like decompression on a slow machine.
     const costly = <T>(archive: Archive<T>): Archive<T> => ({
       length: archive.length,
       has: (id) => archive.has(id),
@@ -152,17 +152,17 @@ describe('a search of what is long over', () => {
       if (!isOver) setImmediate(turn);
     };
     setImmediate(turn);
-    // Of the jobs for any printer each may have been printed there: all are read.
+    // Any unassigned job could have been printed on this printer, so all are read.
     const look = () => searchJobs({ shop: shop! }, { ...ALL, text: 'xl' }, () => now);
     await Promise.all(Array.from({ length: 20 }, look));
     isOver = true;
     await new Promise(setImmediate);
     expect(turns.reduce((sum, ms) => sum + ms, 0)).toBeGreaterThan(50);
-    // A slice, and the record that it ends with.
+    // One slice plus its last record.
     expect(Math.max(...turns)).toBeLessThanOrEqual(4 + 4);
   });
 
-  it('has nothing to find in an empty archive', async () => {
+  it("finds nothing in an empty archive", async () => {
     const [shop] = shopsOf([]);
     expect(await searchJobs({ shop: shop! }, ALL)).toEqual({ records: [], next: null, length: 0 });
   });

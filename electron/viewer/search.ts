@@ -1,7 +1,6 @@
 /**
- * Looks through the archive of jobs: as text first, which is quick, and record by record only where the text has what
- * is looked for. In slices, so that nobody is kept waiting, and for a moment only: whoever asks goes on from there, or
- * asks for something else.
+ * Searches archived jobs. Prefilters the raw text and parses only records that may match. Runs in slices and
+ * for a limited time, then returns a cursor from which the client can continue.
  */
 import type { z } from 'zod';
 import type { Page, Requests } from '../../shared/contract/protocol.ts';
@@ -11,28 +10,28 @@ import type { Workstation } from '../workstation-interface.ts';
 import { inSlices } from './slices.ts';
 import { ownTurn } from './turns.ts';
 
-/** Of the workstation's time in one go. */
+/** Maximum time to block the event loop. */
 const SLICE_MS = 4;
-/** How long an answer takes, other people's turns included: where something was found, and at most. */
+/** Time limits per request, including other work on the event loop: with matches, and without. */
 const FOUND_MS = 12;
 const MOMENT_MS = 50;
-/** Records that are made text of at a time, where they are not kept as such. */
+/** Records serialised at a time if the archive does not store text. */
 const STRETCH = 64;
 
 type Asked = z.output<(typeof Requests)['search']>;
 
-/** @returns the jobs found, and where to go on; null where there is nothing older. */
+/** @returns the matching jobs and a cursor, which is null if there are no older jobs */
 export async function searchJobs(
   workstation: Pick<Workstation, 'shop'>,
   asked: Asked,
   clock: () => number = () => performance.now(),
 ): Promise<Page<'jobs'>> {
-  // Looked up anew each time: a snapshot may have put another state in its place.
+  // Look it up each time, because a snapshot may have replaced the state.
   const archive = () => workstation.shop.archive;
   const { length } = archive().jobs;
   const words = [...new Set(wordsIn(wantedIn(asked.text)))];
   const isWritten = await inSlices(whatIsWritten(workstation.shop, words, asked.status));
-  // Where a job was printed stands in another archive, which is asked only where a printer is called so.
+  // Consult the prints archive only if a search word matches a printer.
   const asksPrints = words.some((word) => isOfPrinter(workstation.shop, word));
   const around = () => {
     const { spools, filaments } = workstation.shop;
@@ -43,7 +42,7 @@ export async function searchJobs(
     isDuring(job, asked) &&
     mentions(job, words, around());
   const found: Job[] = [];
-  // Many may ask in the same turn.
+  // Many searches may start in the same event loop turn.
   await ownTurn();
   const begun = clock();
   let turnEnds = begun + SLICE_MS;
@@ -74,14 +73,14 @@ export async function searchJobs(
 
 const NO_PRINTS = { get: () => undefined };
 
-/** Whether a printer has that in its id. */
+/** Whether any printer's id contains the word. */
 const isOfPrinter = ({ printers }: Workstation['shop'], word: string) =>
   [...printers.keys()].some((id) => id.toLowerCase().includes(word));
 
 /**
- * Whether records may mention all of that and be in that state, by how they are written: what is not in there is in none of
- * their fields. Quotes within a field are written in another way, so names of fields are found as such alone. A step for each
- * word, since that takes a look at all filaments.
+ * Builds a test on raw JSON that rules out records which cannot match the words and status. Quotes in values
+ * are escaped, so field names match unambiguously. Yields per word, because each needs a scan of all
+ * filaments.
  */
 function* whatIsWritten(
   shop: Workstation['shop'],
@@ -101,10 +100,10 @@ function* whatIsWritten(
   };
 }
 
-/** So many spools are looked for by their ids; where there are more, whatever has a spool may be meant. */
+/** Above this many matching spools, any job with a spool passes the prefilter. */
 const MAX_SPOOLS = 20;
 
-/** Whether a record may have to do with that word though it does not say it: by its spool, or by where it was printed. */
+/** Builds a test for records that may match the word through their spool or the printer that printed them. */
 function writtenOtherwise(shop: Workstation['shop'], word: string) {
   const { spools, filaments } = shop;
   const isPrinter = isOfPrinter(shop, word);
@@ -118,13 +117,12 @@ function writtenOtherwise(shop: Workstation['shop'], word: string) {
     (ids.length > MAX_SPOOLS ? text.includes('"spool":"') : ids.some((id) => text.includes(id)));
 }
 
-/** When the job of that line was over. */
 function writtenMoment(line: string): number | null {
   const digits = /"completedAt":(\d+)/.exec(line)?.[1];
   return digits === undefined ? null : Number(digits);
 }
 
-/** Whether it did not come in again since: then it counts as it is there. */
+/** Whether this is the latest archived version of the job. */
 function isNewest(jobs: Archive<Job>, job: Job): boolean {
   const last = jobs.get(job.id);
   return last === job || JSON.stringify(last) === JSON.stringify(job);

@@ -1,11 +1,14 @@
-/** Long work in slices of the event loop, with turns for everybody else in between. */
+/** Runs long work in time slices, yielding to the event loop between them. */
 import { ownTurn } from './turns.ts';
 
 const SLICE_MS = 2;
-/** As many characters are gathered before they are handed on. */
+/** Characters buffered per output chunk. */
 const PIECE = 32_768;
 
-/** Takes all steps of a generator. @param signal ends it: then it rejects with the signal's reason */
+/**
+ * Runs a generator to completion.
+ * @param signal aborts it and rejects with the signal's reason
+ */
 export async function inSlices<T>(steps: Generator<unknown, T>, signal?: AbortSignal): Promise<T> {
   let until = performance.now() + SLICE_MS;
   for (;;) {
@@ -18,7 +21,7 @@ export async function inSlices<T>(steps: Generator<unknown, T>, signal?: AbortSi
   }
 }
 
-/** The parts of a text in larger ones. */
+/** Joins small strings into larger chunks. */
 export async function* gathered(parts: Iterable<string>): AsyncGenerator<string> {
   let piece = '';
   let until = performance.now() + SLICE_MS;

@@ -1,4 +1,4 @@
-/** The state and everything that changes after it, as a stream of pushes to one viewer. */
+/** Streams the state and all later changes to one client. */
 import type { Logger } from '../logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '../../shared/contract/protocol.ts';
@@ -9,34 +9,34 @@ import { ownTurn } from './turns.ts';
 /** The outgoing side of a client connection, with back-pressure. */
 export type StreamPort = Readonly<{
   send: (message: Push | Reply) => void;
-  /** Bytes handed to `send` that the viewer has not taken yet. */
+  /** Bytes passed to `send` that the client has not yet received. */
   unsent: () => number;
-  /** Resolves once the viewer has taken enough to be sent more, or will never take anything again. */
+  /** Resolves once the client can accept more data, or has disconnected. */
   drained: () => Promise<void>;
 }>;
 
 /**
- * A state push ends with the record that makes it so long, in characters: some 400 rows, and a millisecond to write out. At
- * three bytes each that stays within what lies between `WAIT_AT_BYTES` and `MAX_UNSENT_BYTES`.
+ * A state push ends once it reaches this many characters: about 400 rows, or 1 ms to serialise. At three
+ * bytes per character it fits between `WAIT_AT_BYTES` and `MAX_UNSENT_BYTES`.
  */
 const SLICE_LENGTH = 128 * 1024;
-/** A viewer with more unsent than this is cut off until it subscribes anew. */
+/** A client with a larger backlog is reset and must resubscribe. */
 export const MAX_UNSENT_BYTES = 1024 * 1024;
-/** While the state or pages of archives are on their way, a viewer with more unsent than this is waited for. */
+/** Sending state or archive pages pauses above this backlog. */
 export const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
-/** Changes kept for a viewer that is still being sent the state. */
+/** Maximum number of changes buffered while the initial state is sent. */
 const MAX_KEPT_CHANGES = 20_000;
 
-/** What one viewer is pushed. */
+/** One client's subscription. */
 export type Subscription = Readonly<{
-  /** Ends the stream that there is, and starts another. */
+  /** Replaces the current stream with a new one. */
   renew: () => void;
   end: () => void;
 }>;
 
 /**
- * A stream begins only when the one before it has let go of its state, and all that are asked for meanwhile are one: however often a
- * viewer subscribes, it holds one copy of the state, and waits for one turn.
+ * A stream starts only after the previous one has released its state, and renewals in between are merged.
+ * However often a client subscribes, it holds one copy of the state and one place in the turn queue.
  */
 export function createSubscription(workstation: Workstation, port: StreamPort, log: Logger): Subscription {
   let stream: Stream | null = null;
@@ -60,12 +60,12 @@ export function createSubscription(workstation: Workstation, port: StreamPort, l
   };
 }
 
-/** `sent`: resolves when the state is sent, or no more of it will be. */
+/** `sent` resolves once the initial state has been sent or abandoned. */
 type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
 
 /**
- * The state at one index in slices, then changes and health, until it is stopped, the viewer falls behind, or the state is
- * replaced (both end with `reset`).
+ * Sends the state at one index in slices, then changes and health until stopped. Ends with `reset` if the
+ * client falls behind or the state is replaced.
  */
 function streamShop(workstation: Workstation, port: StreamPort, log: Logger): Stream {
   let live = true;
@@ -128,7 +128,7 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
 
 type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;
 
-/** The state as it is at this moment, in slices: entities are immutable, so references are a snapshot. */
+/** Captures the current state in slices. Entities are immutable, so copying references is enough. */
 function slices(shop: Shop): Generator<Slice> {
   return cutUp(
     TABLES.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
@@ -147,7 +147,7 @@ function* cutUp(tables: Snapshot): Generator<Slice> {
         rows = [];
         characters = 0;
       }
-      // Table and entity belong together as in `Shop`, which a loop over tables cannot say in types.
+      // TypeScript cannot correlate the table with its entity type in a loop.
       const row = { table, id: entity.id, entity } as Change;
       rows.push(row);
       characters += JSON.stringify(row).length;

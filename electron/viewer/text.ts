@@ -1,4 +1,4 @@
-/** A viewer's session spoken as JSON text, one message a text or several parts: over WebSocket frames, over IPC. */
+/** A client connection over JSON text, for WebSocket and IPC. A message may arrive in several parts. */
 import { hasTooManyValues } from '../../shared/contract/json-bounds.ts';
 import { longestOf, MAX_LONG_TEXT_LENGTH, MAX_TEXT_LENGTH } from '../../shared/contract/limits.ts';
 import { createGatherer } from '../../shared/contract/long-text.ts';
@@ -8,17 +8,17 @@ import type { Workstation } from '../workstation-interface.ts';
 import { createViewer, NO_ID } from './viewer.ts';
 import type { ViewerPort } from './viewer.ts';
 
-/** As a ViewerPort, but for texts. */
+/** A ClientPort that sends text. */
 export type TextPort = Omit<ViewerPort, 'send'> & Readonly<{ send: (text: string) => void }>;
 
 export type TextViewer = Readonly<{
-  /** Takes one message as it came. Never throws. */
+  /** Handles one incoming message or part. Never throws. */
   receive: (text: string) => void;
-  /** Ends the session; nothing is sent afterwards. */
+  /** Closes the connection. Nothing is sent afterwards. */
   close: () => void;
 }>;
 
-/** Opens a session; `build` as for `createViewer`. */
+/** Opens a connection. See `createClientConnection` for `build`. */
 export function createTextViewer(
   workstation: Workstation,
   build: string,
@@ -52,12 +52,12 @@ export function createTextViewer(
   };
 }
 
-/** Made once: a schema is compiled with its first use, which takes as long as a hundred messages. */
+/** Created once, because compiling a schema costs as much as parsing 100 messages. */
 const RequestOf = Envelope.pick({ request: true });
 
-/** Whether a text is longer than one may be that asks for this. */
+/** Whether the text exceeds the length limit for its request type. */
 function isTooLong({ length }: string, message: unknown): boolean {
-  // Every request may be as long as that.
+  // Within the limit of every request type.
   if (length <= MAX_TEXT_LENGTH) return false;
   const envelope = RequestOf.safeParse(message);
   return !envelope.success || length > longestOf(envelope.data.request);

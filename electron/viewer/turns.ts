@@ -1,10 +1,10 @@
 /**
- * Turns of the event loop for long work, handed out one at a time, first come, first served: a hundred
- * lists and streams that each do a slice a turn would else do a hundred slices in the same turn.
+ * Grants event loop turns to long-running tasks one at a time, in FIFO order. Otherwise 100 concurrent tasks
+ * would run 100 slices in the same turn.
  */
 const waiting: (() => void)[] = [];
 
-/** Resolves in a later turn of the event loop, which no other caller of this shares. */
+/** Resolves in a later event loop turn that no other caller shares. */
 export function ownTurn(): Promise<void> {
   return new Promise((resolve) => {
     waiting.push(resolve);

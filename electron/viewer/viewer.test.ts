@@ -13,7 +13,7 @@ import { createViewer, NO_ID } from './viewer.ts';
 
 type Message = Push | Reply;
 
-/** A viewer whose messages are kept; `unsent` is what the test says. */
+/** Opens a connection that records its messages and lets the test set the backlog. */
 function open(solo: Solo) {
   const messages: Message[] = [];
   let unsent = 0;
@@ -42,7 +42,7 @@ function open(solo: Solo) {
       unsent = bytes;
       if (bytes === 0) for (const resolve of draining.splice(0)) resolve();
     },
-    /** Waits for the first message that satisfies. */
+    /** Waits for the first matching message. */
     until: async (test: (message: Message) => boolean): Promise<Message> => {
       for (;;) {
         const found = messages.find(test);
@@ -64,7 +64,7 @@ const isDone = (message: Message) => 'push' in message && message.push === 'stat
 const addPrinter = (solo: Solo, id: string) =>
   solo.execute({ type: 'printer.create', id, maker: 'm', model: 'x', note: '' });
 
-/** What a renderer holds after these pushes; throws where the stream has a gap. */
+/** Rebuilds the renderer's state from pushes. Throws if the stream has a gap. */
 function mirror(pushes: readonly Push[]): { index: number; tables: Record<string, Map<string, unknown>> } {
   const tables = Object.fromEntries(TABLES.map((table) => [table, new Map<string, unknown>()]));
   let index = -1;
@@ -91,8 +91,8 @@ function mirror(pushes: readonly Push[]): { index: number; tables: Record<string
 const stateOf = (solo: Solo) =>
   Object.fromEntries(TABLES.map((table) => [table, new Map<string, unknown>(solo.shop[table])]));
 
-describe('a viewer', () => {
-  it('greets first', () => {
+describe("ClientConnection", () => {
+  it("requires a hello with the right protocol first", () => {
     const { viewer, messages, hello, subscribe } = open(createSolo());
     subscribe(7);
     viewer.receive({ id: 8, request: 'hello', params: { protocol: PROTOCOL_VERSION + 1 } });
@@ -106,7 +106,7 @@ describe('a viewer', () => {
     ]);
   });
 
-  it('gets the state in slices, while writing goes on, then every change: its mirror is the state', async () => {
+  it("sends the state in slices during writes, then every change", async () => {
     const solo = createSolo();
     for (let n = 0; n < 1700; n += 1) await addPrinter(solo, `P${n}`);
     const { hello, subscribe, until, pushes } = open(solo);
@@ -129,7 +129,7 @@ describe('a viewer', () => {
     expect(mirror(pushes())).toEqual({ index: solo.appliedIndex, tables: stateOf(solo) });
   });
 
-  it('gets an empty state too, and health at once and whenever it changes', async () => {
+  it("sends an empty state, and health initially and on change", async () => {
     const solo = createSolo();
     const { hello, subscribe, until, pushes } = open(solo);
     hello();
@@ -141,7 +141,7 @@ describe('a viewer', () => {
     expect(mirror(pushes()).tables.printers!.size).toBe(0);
   });
 
-  it('that falls behind is told once and gets nothing until it subscribes anew', async () => {
+  it("resets a lagging client once and sends nothing until it resubscribes", async () => {
     const solo = createSolo();
     const { hello, subscribe, until, pushes, setUnsent, messages } = open(solo);
     hello();
@@ -163,7 +163,7 @@ describe('a viewer', () => {
     expect(mirror(pushes().slice(-1)).tables).toEqual(stateOf(solo));
   });
 
-  it('that takes the state slowly is waited for, not sent more', async () => {
+  it("pauses the initial state for a slow client", async () => {
     const solo = createSolo();
     for (let n = 0; n < 1200; n += 1) await addPrinter(solo, `P${n}`);
     const { hello, subscribe, until, pushes, setUnsent } = open(solo);
@@ -178,7 +178,7 @@ describe('a viewer', () => {
     expect(mirror(pushes()).tables).toEqual(stateOf(solo));
   });
 
-  it('is sent no slice that puts it behind, however long the records are', async () => {
+  it("keeps slices within the backlog limit even with long records", async () => {
     const solo = createSolo();
     const [name, note] = ['漢'.repeat(80), '漢'.repeat(500)];
     for (let n = 0; n < 600; n += 1) {
@@ -193,7 +193,7 @@ describe('a viewer', () => {
     expect(mirror(pushes()).tables).toEqual(stateOf(solo));
   });
 
-  it('is told to start over when a snapshot replaces the state', async () => {
+  it("resets the client when a snapshot replaces the state", async () => {
     const solo = createSolo();
     const { hello, subscribe, until } = open(solo);
     hello();
@@ -204,7 +204,7 @@ describe('a viewer', () => {
     expect(solo.watchers).toBe(0);
   });
 
-  it('that subscribes again and again has one stream', async () => {
+  it("keeps one stream across repeated subscriptions", async () => {
     const solo = createSolo();
     const { hello, subscribe, until, pushes, viewer } = open(solo);
     hello();
@@ -216,7 +216,7 @@ describe('a viewer', () => {
     expect(solo.watchers).toBe(0);
   });
 
-  it('that subscribes again and again keeps nobody else waiting', async () => {
+  it("does not let repeated subscriptions delay other clients", async () => {
     const { hello, subscribe } = open(createSolo());
     hello();
     for (let n = 0; n < 500; n += 1) subscribe(n);
@@ -229,7 +229,7 @@ describe('a viewer', () => {
     await counting;
   });
 
-  it('that subscribes again and again, and reads nothing, has the state copied once', async () => {
+  it("copies the state once for a client that resubscribes without reading", async () => {
     const solo = createSolo();
     await addPrinter(solo, 'P');
     const { hello, subscribe, until, pushes, messages, setUnsent } = open(solo);
@@ -246,7 +246,7 @@ describe('a viewer', () => {
     expect(mirror(pushes()).tables).toEqual(stateOf(solo));
   });
 
-  it('executes: answers, refusals by a rule, and what went wrong', async () => {
+  it("returns command results, refusals and errors", async () => {
     const solo = createSolo();
     const { hello, viewer, until } = open(solo);
     hello();
@@ -271,7 +271,7 @@ describe('a viewer', () => {
     expect(await execute(7, 'key-00007')).toMatchObject({ error: { code: 'unavailable' } });
   });
 
-  it('is told the first of very many faults in a command', () => {
+  it("reports the first of very many validation issues", () => {
     const { hello, viewer, replies } = open(createSolo());
     hello();
     const cancel = { type: 'job.cancel', id: 'J', used: Array<object>(200).fill({}) };
@@ -281,7 +281,7 @@ describe('a viewer', () => {
     expect(JSON.stringify(replies().at(-1))).toContain('command.commands.0.used.0.print: must be text');
   });
 
-  it('is answered where reading its request throws, and the workstation goes on', () => {
+  it("returns an internal error if parsing a request throws", () => {
     const { hello, viewer, replies } = open(createSolo());
     hello();
     const params = {
@@ -293,7 +293,7 @@ describe('a viewer', () => {
     expect(replies().at(-1)).toMatchObject({ id: 1, error: { code: 'internal' } });
   });
 
-  it('waits for a hundred answers at most', () => {
+  it("allows at most 100 pending requests", () => {
     const solo = { ...createSolo(), execute: () => new Promise<never>(() => undefined) };
     const { hello, viewer, replies } = open(solo);
     hello();
@@ -307,7 +307,7 @@ describe('a viewer', () => {
   });
 
   it.each([null, 3, 'x', [], {}, { id: -1, request: 'hello' }, { id: 1.5, request: 'hello', params: {} }])(
-    'that says %j is told so',
+    "rejects the malformed message %j",
     (message) => {
       const { viewer, messages } = open(createSolo());
       viewer.receive(message);
@@ -315,7 +315,7 @@ describe('a viewer', () => {
     },
   );
 
-  it('that asks for something unknown gets its id back', () => {
+  it("rejects an unknown request with its id", () => {
     const { viewer, messages } = open(createSolo());
     viewer.receive({ id: 4, request: 'destroy', params: {} });
     expect(messages).toMatchObject([
@@ -330,14 +330,14 @@ describe('a viewer', () => {
     ]);
   });
 
-  it('that asks for what concerns the app is refused, where it is no window of an app', () => {
+  it("rejects desktop requests from outside the desktop app", () => {
     const { hello, viewer, replies } = open(createSolo());
     hello();
     viewer.receive({ id: 2, request: 'desktop', params: { ask: 'openLogs' } });
     expect(replies().at(-1)).toMatchObject({ id: 2, error: { code: 'badRequest' } });
   });
 
-  it('that changes who belongs gets the answer; what has the wrong shape reaches no workstation', async () => {
+  it("forwards valid membership actions and rejects invalid ones", async () => {
     const asked: unknown[] = [];
     const managed = { ok: false, code: 'lastMember', sentence: 'It is the only one.' } as const;
     const manage = (action: unknown) => {
@@ -357,7 +357,7 @@ describe('a viewer', () => {
     expect(asked).toEqual([{ action: 'leave' }]);
   });
 
-  it('says who asks, and shows by pages what was done, the newest first', async () => {
+  it("records the operator and pages through activities, newest first", async () => {
     const solo = createSolo();
     for (let n = 0; n < 90; n += 1) await addPrinter(solo, `P${n}`);
     const { hello, viewer, until } = open(solo);
@@ -386,7 +386,7 @@ describe('a viewer', () => {
     });
   });
 
-  it('gets fewer records on a page where they are large, and never more than it may leave unsent', async () => {
+  it("shortens pages of large records to stay within the backlog limit", async () => {
     const solo = createSolo();
     const reels = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 1, remainingMg: 1 };
     for (let n = 0; n < 20; n += 1)
@@ -405,7 +405,7 @@ describe('a viewer', () => {
     expect(ids).toEqual(Array.from({ length: 20 }, (_, n) => 20 - n));
   });
 
-  it('reads one record, with all that was acknowledged before or as it is there now', async () => {
+  it("reads one record linearizably or locally", async () => {
     const solo = createSolo();
     const { viewer, replies, until, hello } = open(solo);
     hello();
@@ -425,7 +425,7 @@ describe('a viewer', () => {
     expect(await ask(5, { table: 'keys', id: 'P-1' })).toMatchObject({ error: { code: 'badRequest' } });
   });
 
-  it('is told what is found among jobs that are long over', async () => {
+  it("searches archived jobs", async () => {
     const solo = createSolo();
     const { hello, viewer, until } = open(solo);
     hello();
@@ -438,7 +438,7 @@ describe('a viewer', () => {
     expect(await search(2, 'x'.repeat(1_025))).toMatchObject({ error: { code: 'badRequest' } });
   });
 
-  it('that has gone is sent nothing', async () => {
+  it("sends nothing after close", async () => {
     const solo = createSolo();
     const { hello, subscribe, viewer, messages } = open(solo);
     hello();

@@ -1,7 +1,6 @@
 /**
- * One viewer's session with a workstation, apart from how its messages travel: requests in, replies
- * and pushes out, as `shared/contract/protocol.ts` says. The console's WebSocket and the app's IPC
- * both speak through this.
+ * One client's connection to a workstation, independent of the transport: requests in, replies and pushes
+ * out. Used by both the web UI's WebSocket and the desktop app's IPC.
  */
 import { z } from 'zod';
 import { CommandSchema } from '../../shared/domain/commands.ts';
@@ -21,28 +20,28 @@ import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './stream.ts';
 
-/** The way back to the viewer. */
+/** The outgoing side of the connection. */
 export type ViewerPort = StreamPort &
   Readonly<{
-    /** Where the viewer's own window can ask its user for a place (the app); a browser downloads over HTTP. */
+    /** Shows a save dialog. Desktop app only; browsers download over HTTP. */
     save?: Saver;
-    /** Where the viewer is the app's own window: what it asks of the app. Never rejects. */
+    /** Handles requests to the desktop app from its own window. Never rejects. */
     desktop?: (asked: DesktopParams) => Promise<DesktopTold>;
   }>;
 
 export type Viewer = Readonly<{
-  /** Takes one message as it came, of any shape. Never throws. */
+  /** Handles one untrusted message. Never throws. */
   receive: (message: unknown) => void;
-  /** Ends the session; nothing is sent afterwards. */
+  /** Closes the connection. Nothing is sent afterwards. */
   close: () => void;
 }>;
 
-/** Commands of one viewer that may wait for their answers at once. */
+/** Maximum number of pending requests per client. */
 const MAX_PENDING = 100;
-/** Files of one viewer that may wait to be looked at: each is megabytes. */
+/** Maximum number of pending import previews per client. Each may hold megabytes. */
 const MAX_PLANS = 2;
 
-/** Requests that are answered in time and in turn. */
+/** Requests that are handled asynchronously. */
 type Answered = Exclude<RequestName, 'hello' | 'subscribe'>;
 
 /** The request schemas. Oversized commands are truncated first, so that rejecting them is cheap. */
@@ -51,10 +50,10 @@ const BoundedRequests = {
   execute: Requests.execute.extend({ command: z.preprocess(abridged, CommandSchema) }),
 };
 
-/** The id of replies to messages in which none can be read. */
+/** The reply id for a message without a valid id. */
 export const NO_ID = -1;
 
-/** Opens a session; `build` names the program, so that a console of another build reloads. */
+/** Opens a connection. `build` identifies this build, so that a web UI from another one reloads. */
 export function createViewer(workstation: Workstation, build: string, port: ViewerPort, log: Logger): Viewer {
   let closed = false;
   let greeted = false;
@@ -71,10 +70,10 @@ export function createViewer(workstation: Workstation, build: string, port: View
     reply({ id, error: { code, message } });
   const succeed = (id: number, result: Results[RequestName]) => reply({ id, result });
 
-  /** Answers with what the workstation makes of it, in time and in turn. */
+  /** Runs a request and replies with its result, unless too many are pending. */
   const carryOut = <R extends Answered>(id: number, work: () => Promise<Results[R]>) => {
     if (pending >= MAX_PENDING) {
-      fail(id, 'unavailable', `More than ${MAX_PENDING} commands of this window wait for an answer.`);
+      fail(id, 'unavailable', `More than ${MAX_PENDING} requests are pending on this connection.`);
       return;
     }
     void answerWith(id, work);
@@ -92,7 +91,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
     }
   };
 
-  /** One after the other, each sent before the next is read: a hundred pages, or plans, are many megabytes. */
+  /** Runs large reads one at a time with back-pressure, because 100 pages or previews take many megabytes. */
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
     const done = reading.then(async () => {
       if (port.unsent() > WAIT_AT_BYTES) await port.drained();
@@ -103,7 +102,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
     return done;
   };
 
-  /** What is asked for with checked parameters. */
+  /** Request handlers. Their parameters are already validated. */
   const answer: { readonly [R in Answered]: (id: number, params: z.output<(typeof Requests)[R]>) => void } = {
     execute: (id, { command, key, operator }) => {
       if (command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES)
@@ -118,7 +117,7 @@ export function createViewer(workstation: Workstation, build: string, port: View
     search: (id, asked) => carryOut<'search'>(id, () => inTurn(() => searchJobs(workstation, asked))),
     manage: (id, { action, operator }) => carryOut<'manage'>(id, () => workstation.manage(action, operator)),
     plan: (id, asked) => {
-      if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Other files of this window are being looked at.');
+      if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
       else
         carryOut<'plan'>(id, () => {
           plans += 1;
@@ -127,18 +126,18 @@ export function createViewer(workstation: Workstation, build: string, port: View
     },
     save: (id, asked) => {
       const { save } = port;
-      if (save === undefined) fail(id, 'badRequest', 'request: this viewer has no window to ask where to');
+      if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
       else carryOut<'save'>(id, () => save(fileOf(workstation.shop, asked)));
     },
     desktop: (id, asked) => {
       const { desktop } = port;
-      if (desktop === undefined) fail(id, 'badRequest', 'request: this viewer is no window of the app');
+      if (desktop === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
       else carryOut<'desktop'>(id, () => desktop(asked));
     },
   };
   const take = (id: number, request: Answered, params: unknown) => {
     const parsed = BoundedRequests[request].safeParse(params);
-    // Each request with its own parameters, as the table says; the compiler cannot see that across a union.
+    // TypeScript cannot correlate a request with its parameters across the union.
     if (parsed.success) (answer[request] as (id: number, params: unknown) => void)(id, parsed.data);
     else fail(id, 'badRequest', describe(parsed.error));
   };
@@ -195,10 +194,10 @@ export function createViewer(workstation: Workstation, build: string, port: View
   };
 }
 
-/** Made once: a schema is compiled with its first use, which takes as long as a hundred messages. */
+/** Created once, because compiling a schema costs as much as parsing 100 messages. */
 const IdOf = Envelope.pick({ id: true });
 
-/** The id that a message of the wrong shape claims, where it can be read. */
+/** The id of a malformed message, or NO_ID. */
 function idOf(message: unknown): number {
   const id = IdOf.safeParse(message);
   return id.success ? id.data.id : NO_ID;

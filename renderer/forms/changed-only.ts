@@ -1,4 +1,4 @@
-/** The part of a form's body that was changed: an edit says nothing about what somebody else may change meanwhile. */
+/** Picks the changed fields, so an edit does not overwrite concurrent changes to the others. */
 export function changedOnly<B extends object>(body: B, changed: (field: string) => boolean): Partial<B> {
   return Object.fromEntries(Object.entries(body).filter(([name]) => changed(name))) as Partial<B>;
 }

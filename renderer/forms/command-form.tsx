@@ -27,23 +27,26 @@ import { saidAtFirst } from './said-at-first.ts';
 type CommandFormProps<Body> = Readonly<{
   title: string;
   description?: string;
-  /** Label of the button that sends. */
+  /** Label of the submit button. */
   submit: string;
-  /** Whether something is taken away. */
+  /** Whether the action is destructive. */
   danger?: boolean;
   schema: z.ZodType<Body>;
-  /** What the fields hold at first; also names them. */
+  /** Initial values. The keys also define the form's field names. */
   defaults: Values;
-  /** A record is edited, which others may change meanwhile: `defaults` are as it is now. */
+  /** The form edits a record that may change concurrently; `defaults` must track its current values. */
   edits?: boolean;
-  /** The command for a checked body; `changed` tells which fields were touched. */
+  /** Builds the command from the validated body. `changed` reports whether a field was edited. */
   command: (body: Body, changed: (field: string) => boolean) => CommandInput;
   children?: ReactNode;
 }>;
 
 const NOTHING: Values = {};
 
-/** For fields whose command is under way: what was typed now would go with the dialog. Not disabled, which would take the focus away. */
+/**
+ * Blocks input while the command is in flight, since it would be lost when the dialog closes. `disabled`
+ * would drop the focus.
+ */
 const HELD: ComponentProps<'fieldset'> = {
   'aria-busy': true,
   onBeforeInput: (event) => event.preventDefault(),
@@ -53,9 +56,9 @@ const HELD: ComponentProps<'fieldset'> = {
 };
 
 /**
- * A dialog that makes a command of what is typed. It stays open and filled until the command was
- * accepted: through refusals, which stand where they belong, through a shop that is reading only, and
- * through the end of the page, however that comes. What may have happened is asked again with the same key.
+ * A dialog that submits its fields as a command. It keeps its input until the command is accepted, across
+ * refusals, read-only periods, reloads and crashes. If the outcome is unknown, it retries with the same
+ * idempotency key.
  */
 export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
@@ -70,12 +73,12 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const [said, setSaid] = useState<string | null>(saidAtFirst(words, draft));
   const { getValues, setError } = form;
 
-  /** It may have been closed while the command was under way, and another one opened. */
+  /** The user may have closed this dialog and opened another while the command was in flight. */
   const isOpen = () => useDesk.getState().dialog === dialog;
 
   const told = (outcome: Exclude<Outcome, { kind: 'accepted' }>) =>
     words.t('forms.outcome', { title, outcome: outcomeWords(words, outcome) });
-  // While it is asked about, its answer says it.
+  // A command in flight reports its own outcome.
   const close = () => leaveForm(busy ? null : doubt, told({ kind: 'unknown' }));
 
   const show = (outcome: Exclude<Outcome, { kind: 'accepted' }>, tried: Doubt, say: typeof setNotice) => {
@@ -99,7 +102,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const send = async (tried: Doubt) => {
     setBusy(true);
     setSaid(null);
-    // A page that is loaded anew meanwhile must ask with this key, not begin another command.
+    // After a reload the page must retry with this key instead of sending a new command.
     keepDraft({ values: typed(), doubt: tried });
     const say = noticesFromNow();
     const outcome = await commander.send(tried.command, tried.key);

@@ -11,7 +11,7 @@ type ConfirmFormProps = Readonly<{
   command: CommandInput;
 }>;
 
-/** Asks before something is taken away. */
+/** Confirmation dialog for a destructive command. */
 export function ConfirmForm({ title, description, submit, command }: ConfirmFormProps) {
   return (
     <CommandForm

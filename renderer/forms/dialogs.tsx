@@ -19,10 +19,10 @@ import { AddSpool, EditSpool, WeighSpool } from './spool-forms.tsx';
 import { StartAnyway } from './start-anyway.tsx';
 import { WeighSeveral } from './weigh-several.tsx';
 
-/** Those that there are without any records. */
+/** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
 
-/** The open dialog, if one is. A form about a record waits until the records are here (a reload). */
+/** Renders the open dialog, if any. After a reload, record forms wait for the records to load. */
 export function Dialogs() {
   const dialog = useDesk((desk) => desk.dialog);
   const draftId = useDesk((desk) => desk.draftId);
@@ -173,7 +173,7 @@ function MemberForm({ form, id }: About<MemberForms>) {
   );
 }
 
-/** What was typed to get into a shop is of no use any more once this workstation is in one. */
+/** Discards the onboarding draft once this workstation is in a shop. */
 function Entered() {
   const isIn = useReplica(({ health }) => health !== null && health.mode !== 'noShop');
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Nobody may add a form whose fields are lost with their window: this looks for them in the source itself. */
+/** Scans the source to ensure that every form persists its draft. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
@@ -8,33 +8,33 @@ const sources = readdirSync(RENDERER, { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.tsx?$/.test(path) && !/\.test\.tsx?$|^testing\//.test(path))
   .map((path) => ({ path, text: readFileSync(new URL(path, RENDERER), 'utf8') }));
 
-/** What is looked for, ticked or chosen at once is no form: there is nothing to send. */
+/** Search boxes, filters and controls that apply immediately have nothing to submit. */
 const NO_FORM = [
-  'imports/file-drop.tsx',
-  'imports/plan-view.tsx',
-  'parts/check-box.tsx',
-  'parts/search-box.tsx',
-  'screens/activity/activity-filters.tsx',
-  'screens/filament/list/list-filters.tsx',
-  'screens/filament/list/list-row.tsx',
-  'screens/filament/list/spool-table.tsx',
-  'screens/jobs/job-bar.tsx',
-  'screens/printers/printer-filters.tsx',
-  'screens/settings/rows.tsx',
+  'features/imports/file-drop.tsx',
+  'features/imports/plan-view.tsx',
+  'components/check-box.tsx',
+  'components/search-box.tsx',
+  'features/activity/activity-filters.tsx',
+  'features/filament/list/list-filters.tsx',
+  'features/filament/list/list-row.tsx',
+  'features/filament/list/spool-table.tsx',
+  'features/jobs/job-toolbar.tsx',
+  'features/printers/printer-filters.tsx',
+  'features/settings/settings-controls.tsx',
 ];
-/** Fields, and what keeps that which is typed into them. */
+/** Files with form fields, and the call that persists their input. */
 const KEPT = {
-  // Of react-hook-form, which is used by `useKeptForm` alone.
-  'forms/fields.tsx': /useFormContext/,
-  'forms/weigh-several.tsx': /useWeighing/,
-  'screens/shop/add-workstation.tsx': /useTyped\(/,
-  'screens/shop/member-dialogs.tsx': /useTyped\(/,
-  'lobby/ways.tsx': /onTyped\(/,
-  // Its text is its user's: `lobby/ways.tsx`.
-  'lobby/small-form.tsx': /onText/,
+  // Relies on react-hook-form, which only `useDraftForm` sets up.
+  'components/forms/fields.tsx': /useFormContext/,
+  'features/filament/forms/weigh-spools.tsx': /useWeighing/,
+  'features/shop/members/add-workstation.tsx': /useDraftFields\(/,
+  'features/shop/members/member-dialogs.tsx': /useDraftFields\(/,
+  'features/onboarding/join-options.tsx': /onTyped\(/,
+  // A controlled component: its parent persists the text.
+  'features/onboarding/inline-form.tsx': /onText/,
 };
 
-it('every field belongs to a form whose draft is kept, or to no form', () => {
+it("every input is in a form that persists its draft, or is exempt", () => {
   const withFields = sources.filter(({ text }) =>
     /<(?:input|select|textarea)\b|'textarea'|createElement\(\s*'(?:input|select)'/.test(text),
   );
@@ -43,8 +43,8 @@ it('every field belongs to a form whose draft is kept, or to no form', () => {
     if (path in KEPT) expect(text, path).toMatch(KEPT[path as keyof typeof KEPT]);
 });
 
-it('no form holds its fields where nothing keeps them', () => {
+it("only useDraftForm calls useForm", () => {
   const using = (what: RegExp) => sources.filter(({ text }) => what.test(text)).map(({ path }) => path);
-  expect(using(/\buseForm\b/)).toEqual(['forms/kept-form.ts']);
-  expect(readFileSync(new URL('forms/kept-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
+  expect(using(/\buseForm\b/)).toEqual(['components/forms/use-draft-form.ts']);
+  expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });

@@ -7,14 +7,14 @@ import { issueWords } from './issue-words.ts';
 import { useMeanwhile } from './meanwhile.ts';
 import type { Wrong } from './resolver.ts';
 
-/** Errors set with this type are whole sentences; those with no issue complete `<label> …`. */
+/** Error type whose message is a full sentence. Other errors without an issue are appended to the label. */
 export const REFUSED = 'refused';
 
 type FieldProps = Readonly<{
   name: string;
   label: string;
   hint?: string;
-  /** Part of the row's width, of six. */
+  /** Width in columns, out of six. */
   width?: 2 | 3 | 4 | 6;
 }>;
 
@@ -51,7 +51,6 @@ function Field({
   );
 }
 
-/** One sentence about what is wrong with a field, if anything is. */
 function wrongWords(words: Words, error: Wrong | undefined, label: string, name: string): string | undefined {
   if (!error) return undefined;
   if (error.issue) return issueWords(words, error.issue, label, name);
@@ -70,7 +69,7 @@ type TextFieldProps = FieldProps &
   Readonly<{
     placeholder?: string;
     numeric?: boolean;
-    /** For a field that comes after the form was opened with its defaults. */
+    /** For a field added after the form was initialised. */
     defaultValue?: string;
   }>;
 
@@ -80,7 +79,7 @@ export function TextField({ placeholder, defaultValue, numeric = false, ...field
   return <Field {...field}>{(of) => <TextInput of={of} {...own} />}</Field>;
 }
 
-/** Any text, with the usual ones to choose from. What is in it is replaced by the first key: most want another. */
+/** Free text with suggestions. Focus selects the text, since most users replace it. */
 export function SuggestField({
   suggestions,
   ...field
@@ -115,7 +114,7 @@ export function SelectField({ children, ...field }: FieldProps & Readonly<{ chil
   );
 }
 
-/** A date with its time, as the browser's own field asks for it. */
+/** Native date and time input. */
 export function MomentField(field: FieldProps) {
   const { register } = useFormContext<Record<string, string>>();
   const { locale } = useWords();
@@ -126,7 +125,7 @@ export function MomentField(field: FieldProps) {
   );
 }
 
-/** A box that is ticked (`yes`) or not (empty), as all values of forms are text. */
+/** A checkbox stored as `yes` or an empty string, since all form values are text. */
 export function CheckField({ name, label }: Pick<FieldProps, 'name' | 'label'>) {
   const { setValue } = useFormContext<Record<string, string>>();
   const ticked = useWatch<Record<string, string>>({ name }) === 'yes';
@@ -142,7 +141,7 @@ export function CheckField({ name, label }: Pick<FieldProps, 'name' | 'label'>) 
   );
 }
 
-/** A colour as text, with the browser's picker beside it. */
+/** A hex colour input next to the native colour picker. */
 export function ColourValueField(field: FieldProps) {
   const { t } = useWords();
   const { setValue } = useFormContext<Record<string, string>>();

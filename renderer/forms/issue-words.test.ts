@@ -7,7 +7,7 @@ import { decimalOf } from './use-schemas.ts';
 
 const GERMAN = createWords({ language: 'de', locale: 'de' });
 
-/** Bad in as many ways as a field can be. */
+/** Inputs that cover every kind of validation failure. */
 const BAD = [
   ...['', ' ', '__proto__', 'a\u0000b', 'a\u202eb', '\ud800', 'x'.repeat(2_000), 'NaN', '1e308', 'red'],
   ...['-1', '0', '0,001', '0.5', '0,5', '1.5', '1,5', '65', '501', '9'.repeat(300), '1.000', '1,000'],
@@ -15,7 +15,7 @@ const BAD = [
   ...[Array(60).fill('a').join(','), Array(60).fill('0.4').join(', '), Array(60).fill('#000000').join(',')],
 ];
 
-/** Every issue that a form finds, a field at a time and all at once. */
+/** Yields every issue that the forms report for the invalid inputs. */
 function* issuesOf(language: 'en' | 'de') {
   for (const [kind, { fields, schema }] of Object.entries(formsOf(language === 'en' ? '.' : ',')))
     for (const bad of BAD)
@@ -29,13 +29,13 @@ function* issuesOf(language: 'en' | 'de') {
       }
 }
 
-describe('what is wrong with a field', () => {
-  it('is said in English as the contract says it', () => {
+describe("formatIssue", () => {
+  it("matches the contract's message in English", () => {
     let compared = 0;
     for (const { issue, name } of issuesOf('en')) {
       if (issue.code === 'custom' && issue.message === 'Invalid input') continue;
       compared += 1;
-      // Programs are told 10000, people 10,000.
+      // The API writes 10000, the UI 10,000.
       expect(issueWords(ENGLISH, issue, 'It', name).replace(/(\d),(?=\d{3})/g, '$1')).toBe(
         `It ${issue.message}.`,
       );
@@ -43,7 +43,7 @@ describe('what is wrong with a field', () => {
     expect(compared).toBeGreaterThan(500);
   });
 
-  it('is said in German without a word of English, and always what it is', () => {
+  it("gives a specific, fully translated message in German", () => {
     const said = new Set<string>();
     for (const { issue, name } of issuesOf('de')) said.add(issueWords(GERMAN, issue, 'Feld', name));
     expect(said.size).toBeGreaterThan(30);
@@ -55,19 +55,19 @@ describe('what is wrong with a field', () => {
     }
   });
 
-  it('has numbers as they are written there', () => {
+  it("formats numbers for the locale", () => {
     const said = [...issuesOf('de')].map(({ issue, name }) => issueWords(GERMAN, issue, 'Feld', name));
     expect(said).toContain('Feld muss eine Zahl wie 120 oder 12,5 sein.');
     expect(said).toContain('Feld ist mehrdeutig: 1000 oder 1,0 eingeben.');
     expect(said).toContain('Feld: höchstens 10.000 mm.');
   });
 
-  it('is said even where nobody thought of it', () => {
+  it("falls back to a generic message for an unknown reason", () => {
     const issue: z.core.$ZodIssue = { code: 'custom', path: [], message: 'odd', params: { reason: 'odd' } };
     expect(issueWords(ENGLISH, issue, 'It', 'note')).toBe('It is not valid.');
   });
 });
 
-it('decimals follow a comma or a point, by the place', () => {
+it("decimalOf returns the locale's decimal separator", () => {
   expect(['en', 'en-GB', 'de-CH', 'de', 'de-AT'].map(decimalOf)).toEqual(['.', '.', '.', ',', ',']);
 });

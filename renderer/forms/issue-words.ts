@@ -1,6 +1,6 @@
 /**
- * What is wrong with what is typed, as one sentence of the user's language. Pure. The contract's schemas speak English, as
- * programs are told; a form goes by an issue's code and bounds instead, and by the field's name, which has the unit.
+ * Formats validation issues in the user's language. The contract's messages are English and meant for API
+ * clients, so this uses the issue's code and bounds, and the unit implied by the field name.
  */
 import { z } from 'zod';
 import { MAX_MG } from '../../shared/domain/quantities.ts';
@@ -9,7 +9,7 @@ import type { Words } from '../../shared/words/words.ts';
 type Issue = z.core.$ZodIssue;
 
 const EXAMPLES = ['grams', 'millimetres', 'density', 'money', 'whole'] as const;
-/** The params of an issue that has a code of its own: of `values.ts`, or of the contract's `text.ts`. */
+/** Params of the custom issues raised by the form parsers and the contract's text schemas. */
 const Params = z.discriminatedUnion('reason', [
   z.object({ reason: z.enum(['empty', 'duration', 'moment', 'controls', 'illFormed', 'reserved']) }),
   z.object({ reason: z.enum(['number', 'numbers']), example: z.enum(EXAMPLES) }),
@@ -19,7 +19,7 @@ const Params = z.discriminatedUnion('reason', [
 const COUNTED = { copies: 'copies', count: 'spools', slots: 'slots' } as const;
 const LISTED = { tags: 'tags', nozzlesUm: 'nozzles', materials: 'materials', moreHexes: 'colours' } as const;
 
-/** What a field counts or measures, by its name. */
+/** Infers a field's unit from its name. */
 function measureOf(name: string) {
   if (isKey(COUNTED, name)) return COUNTED[name];
   if (name === 'densityMgPerCm3') return 'density';
@@ -35,8 +35,8 @@ const isWeight = (name: string) => name.endsWith('Mg') || /^used\d+$/.test(name)
 const isMoment = (name: string) => name.endsWith('At');
 
 /**
- * @param field what the field is called, with which the sentence begins
- * @param name its name in the form
+ * @param field the field's label, which starts the sentence
+ * @param name the field's name in the form
  */
 export function issueWords(words: Words, issue: Issue, field: string, name: string): string {
   const { t } = words;
@@ -65,7 +65,7 @@ function customWords({ t, number, money }: Words, given: unknown, field: string)
   if (data.reason === 'twoWays') {
     const [whole = '', decimals = ''] = data.typed.split(/[.,]/);
     const least = Number(`${whole}.${decimals}`);
-    // With one decimal at least: a bare 1 would not show what is meant.
+    // Show at least one decimal place: a bare 1 would not illustrate the format.
     const small = Number.isInteger(least) ? number(least + 0.5).replace(/5$/, '0') : number(least);
     return t('forms.issues.twoWays', { field, thousands: whole + decimals, decimals: small });
   }

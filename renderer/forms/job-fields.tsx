@@ -11,7 +11,7 @@ import { ColourOptions, MaterialOptions, PrinterOptions, SpoolOptions } from './
 
 const useValue = (name: string): string => useWatch<Record<string, string>>({ name });
 
-/** On what and from what it is printed: named, or whichever fits. */
+/** Printer and spool selectors. Either can be left as "any compatible". */
 export function SourceFields() {
   const { t } = useWords();
   const spool = useValue('spool');
@@ -44,7 +44,7 @@ function AskedMaterial() {
   );
 }
 
-/** What is left on the chosen spool, as it changes. */
+/** Live remaining weight of the selected spool. */
 function ChosenSpool({ id }: Readonly<{ id: string }>) {
   const { t, grams } = useWords();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
@@ -58,7 +58,7 @@ function ChosenSpool({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** What one copy takes, and how many there are. */
+/** Weight per copy and number of copies. */
 export function AmountFields() {
   const { t } = useWords();
   return (
@@ -74,7 +74,10 @@ const MORE = [
   ...['widthMm', 'depthMm', 'heightMm'],
 ];
 
-/** When it is wanted, for whom, and what it asks of a printer. @param priority what it has now */
+/**
+ * Due date, customer and printer requirements.
+ * @param priority the job's current priority
+ */
 export function OrderFields({ priority }: Readonly<{ priority: number }>) {
   const words = useWords();
   const { t } = words;

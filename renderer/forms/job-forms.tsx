@@ -12,7 +12,7 @@ import { useSchemas } from './use-schemas.ts';
 
 type NewJobProps = Readonly<{ printer?: string | undefined; spool?: string | undefined }>;
 
-/** Printer and spool are chosen already where the job is begun at one of them. */
+/** Preselects the printer or spool that the form was opened from. */
 export function NewJob({ printer, spool }: NewJobProps) {
   const { t } = useWords();
   const { jobCreate, decimal } = useSchemas();
@@ -38,7 +38,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const { jobEdit, decimal } = useSchemas();
   const { id } = job;
-  // What is typed stays when the job ends meanwhile: the shop says what it no longer takes.
+  // Keep the form and its input if the job ends meanwhile; the shop refuses edits that no longer apply.
   const [wasOpen] = useState(isOpen(job.status));
   if (!wasOpen) return <EditWords job={job} />;
   return (
@@ -49,7 +49,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       schema={jobEdit}
       defaults={jobDefaults(decimal, job)}
       command={(body, changed) => {
-        // From what it prints is one thing, said in three fields.
+        // These three fields define the filament source and must be sent together.
         const source = ['spool', 'material', 'colour'];
         const touched = (name: string) => changed(name) || (source.includes(name) && source.some(changed));
         return { type: 'job.edit', id, ...changedOnly(body, touched) };
@@ -64,7 +64,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-/** Of what is over only words can change. */
+/** Only the text fields of an ended job are editable. */
 export function EditWords({ job }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const { id, file, note, customer } = job;

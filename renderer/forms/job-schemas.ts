@@ -1,4 +1,4 @@
-/** The schemas of forms about jobs: as `schemas.ts`. */
+/** Schemas of the job forms. */
 import { z } from 'zod';
 import { Commands } from '../../shared/domain/commands.ts';
 import type { InputsOf } from '../../shared/domain/fields.ts';
@@ -13,7 +13,7 @@ export const jobWords = formSchema(jobFields, '.').pick({ file: true, note: true
 type Order = InputsOf<typeof jobFields>;
 const isNamed = ({ spool, material }: Order) => spool !== null || material !== null;
 const UNNAMED = { path: ['material'], params: { reason: 'empty' } satisfies Reason };
-/** A job that names its spool asks for no material beside it. */
+/** A job with a specific spool has no separate material or colour requirement. */
 const asked = <O extends Order>(values: O): O =>
   values.spool === null ? values : { ...values, material: null, colour: null };
 
@@ -23,12 +23,12 @@ export function jobSchemas(decimal: Decimal) {
   return {
     jobEdit: order.refine(isNamed, UNNAMED).transform(asked),
     jobCreate: order.extend({ id: optionalId }).refine(isNamed, UNNAMED).transform(asked),
-    /** `retry` is a box that is ticked or not. */
+    /** `retry` is a checkbox. */
     jobFail: z
       .object({ usedMg: used, retry: z.enum(['', 'yes']) })
       .transform(({ usedMg, retry }) => ({ usedMg, retry: retry === 'yes' })),
     jobChangeSpool: z.object({ usedMg: used, spool: Id }),
-    /** What each of so many running prints took, under `used0`, `used1`, … */
+    /** Filament used by each running print, in fields `used0`, `used1`, … */
     jobCancel: (prints: readonly string[]) =>
       z.object(Object.fromEntries(prints.map((_, at) => [`used${at}`, used]))).transform((values) => ({
         used: prints.map((print, at) => ({ print, usedMg: values[`used${at}`] ?? 0 })),

@@ -9,15 +9,15 @@ import type { Values } from './resolver.ts';
 
 export type KeptForm<Body> = Readonly<{
   form: UseFormReturn<Values, unknown, Body>;
-  /** What the fields hold until something is typed. */
+  /** Initial field values. */
   defaults: Values;
-  /** What was kept of it when it was opened. */
+  /** The saved draft at the time the form opened. */
   draft: Draft | null;
-  /** What differs from what the form held at first: the rest may change meanwhile, and is then shown as it is. */
+  /** Returns only the edited values, so untouched fields show current data when the draft is restored. */
   typed: () => Values;
 }>;
 
-/** The fields of the open dialog: filled with its draft, and kept as that from then on. */
+/** Form state for the open dialog. Restores its draft and saves every change to it. */
 export function useKeptForm<Body>(schema: z.ZodType<Body>, atFirst: Values): KeptForm<Body> {
   const [defaults] = useState(atFirst);
   const [{ draft }] = useState(() => useDesk.getState());

@@ -1,4 +1,4 @@
-/** One dialog for many spools: what is said of all of them goes out as one command. */
+/** Bulk spool dialogs. Each sends a single command for all selected spools. */
 import { useState } from 'react';
 import { z } from 'zod';
 import { Commands } from '../../shared/domain/commands.ts';
@@ -23,7 +23,7 @@ const edited = z.object({
   driedNow: ticked,
 });
 
-/** What all of them have in a field, as they were when the dialog was opened. */
+/** The value of a field that all the spools shared when the dialog opened. */
 function useCommon(ids: readonly string[], field: (spool: Spool) => string): string {
   const spools = useReplica(({ tables }) => tables.spools);
   const [common] = useState(() =>
@@ -37,7 +37,7 @@ function useCommon(ids: readonly string[], field: (spool: Spool) => string): str
   return common;
 }
 
-/** One place on a shelf for all of them; those in printers are taken out. */
+/** Moves the spools to one shelf location, unloading any that are in printers. */
 export function MoveSpools({ ids }: ManyProps) {
   const words = useWords();
   const { t, number } = words;

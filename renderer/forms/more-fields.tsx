@@ -6,15 +6,15 @@ import { useDesk } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 
 type MoreFieldsProps = Readonly<{
-  /** What the fields in it are called, so that it opens where one of them is wrong. */
+  /** Names of the contained fields. The section expands if one is invalid. */
   names: readonly string[];
   children: ReactNode;
 }>;
 
-/** Fields that most people leave as they are. */
+/** Collapsible section for rarely changed fields. */
 export function MoreFields({ names, children }: MoreFieldsProps) {
   const { t } = useWords();
-  // What was typed there before is not hidden.
+  // Start expanded if the draft has input for any of these fields.
   const [open, setOpen] = useState(() =>
     names.some((name) => name in (useDesk.getState().draft?.values ?? {})),
   );
@@ -26,7 +26,7 @@ export function MoreFields({ names, children }: MoreFieldsProps) {
       open={open || wrong !== undefined}
       onToggle={(event) => {
         setOpen(event.currentTarget.open);
-        // What was hidden could not be given the focus when it was found to be wrong: now it can.
+        // The invalid field could not be focused while it was hidden.
         const told = document.activeElement?.getAttribute('aria-invalid') === 'true';
         if (event.currentTarget.open && wrong !== undefined && !told) setFocus(wrong);
       }}

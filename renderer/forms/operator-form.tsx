@@ -10,7 +10,7 @@ import { Unfinished } from './unfinished.tsx';
 
 const schema = z.object({ name: OperatorName });
 
-/** Asks for a name once; from then on it can be picked. */
+/** Adds an operator name, which can then be selected from the menu. */
 export function OperatorForm() {
   const { t } = useWords();
   const { form } = useKeptForm(schema, { name: '' });

@@ -1,6 +1,6 @@
 /**
- * What lists in forms offer, from the records as they are. What is chosen stays on offer when it cannot be had any more, for the shop
- * to refuse: a list would else fall back to its first entry, and send that.
+ * Select options built from live records. The selected option stays listed when it becomes unavailable, so
+ * the shop can refuse it; otherwise the select would silently submit its first option.
  */
 import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWatch } from 'react-hook-form';
@@ -12,7 +12,10 @@ import { coloursOf, filamentsInOrder, freeMg, materialsOf, spoolsOf } from '../v
 import { waitingFor } from '../view/jobs.ts';
 import { printersInOrder, slotsOf, stateOf } from '../view/printers.ts';
 
-/** For the field `printer`. @param none what it means that none is chosen */
+/**
+ * Options for the `printer` field.
+ * @param none label of the empty option
+ */
 export function PrinterOptions({ none }: Readonly<{ none: string }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => tables.printers);
@@ -44,16 +47,16 @@ export function PrinterOptions({ none }: Readonly<{ none: string }>) {
 
 type SpoolOptionsProps = Readonly<{
   none: string;
-  /** For a print on that printer which has come from that spool until now: another one, and none that prints elsewhere. */
+  /** For a spool change: excludes the current spool and spools printing on other printers. */
   instead?: Readonly<{ spool: string; printer: string }>;
 }>;
 
-/** Drawn at once, and added with each step after that. */
+/** Spools rendered per batch. */
 const STEP = 250;
 
 /**
- * Spools in use by their filament, with what is free on them and where they are; for the field `spool`. Thousands come
- * bit by bit, the chosen one first: a form should be there at once, on a slow computer too.
+ * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
+ * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
 export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
   const filaments = useReplica(({ tables }) => tables.filaments);
@@ -66,7 +69,7 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
     return () => clearTimeout(next);
   }, [drawn, spools.size]);
   const first = useRef<HTMLOptionElement>(null);
-  // What a field is set to before its option is there, it does not show.
+  // A select ignores a value set before its option exists.
   useLayoutEffect(() => {
     const field = first.current?.closest('select');
     if (field) field.value = chosen;
@@ -83,7 +86,7 @@ export function SpoolOptions({ none, instead }: SpoolOptionsProps) {
   );
 }
 
-/** The groups of so many spools, and of the others that of the chosen one. */
+/** Returns the groups of the first `renderedCount` spools, plus the group of the selected spool. */
 function groupsOf(
   filaments: readonly Filament[],
   spools: Shop['spools'],
@@ -104,16 +107,16 @@ function groupsOf(
 type SpoolGroupProps = Readonly<{
   filament: Filament;
   all: readonly Spool[];
-  /** Empty: none of these. */
+  /** Empty if the selected spool is in another group. */
   chosen: string;
-  /** False: no other than the chosen one. */
+  /** If false, only the selected spool is rendered. */
   isDrawn: boolean;
   except: string | undefined;
-  /** None that another printer prints from. */
+  /** Excludes spools that are printing on any other printer. */
   printer: string | undefined;
 }>;
 
-/** A part of its own, which is not drawn again when the next one comes. */
+/** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   const { filament, all, chosen, isDrawn, except, printer } = props;
   const { t, roughly } = useWords();
@@ -141,7 +144,7 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
   );
 });
 
-/** Materials that the shop has, and the one that is chosen already. */
+/** The shop's materials, plus the selected one. */
 export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
   const { t } = useWords();
   const filaments = useReplica(({ tables }) => tables.filaments);
@@ -157,7 +160,7 @@ export function MaterialOptions({ chosen }: Readonly<{ chosen: string }>) {
   );
 }
 
-/** Colours that there are of a material, and the one that is chosen already. */
+/** The shop's colours of a material, plus the selected one. */
 export function ColourOptions({ material, chosen }: Readonly<{ material: string; chosen: string }>) {
   const { t } = useWords();
   const filaments = useReplica(({ tables }) => tables.filaments);
@@ -173,7 +176,7 @@ export function ColourOptions({ material, chosen }: Readonly<{ material: string;
   );
 }
 
-/** Where a spool can be put, for the field `to`: a shelf, or an empty slot; the value of a slot is `PRINTER/SLOT`. */
+/** Options for the `to` field: the shelf or an empty slot. A slot's value is `PRINTER/SLOT`. */
 export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => tables.printers);

@@ -29,7 +29,7 @@ export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: n
   );
 }
 
-/** Onto a shelf, or into a slot of a printer. */
+/** Moves a spool to a shelf or a printer slot. */
 export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
   const { t } = useWords();
   const { id, printer, slot, location } = spool;

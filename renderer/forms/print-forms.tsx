@@ -14,20 +14,20 @@ import { useSchemas } from './use-schemas.ts';
 
 type PrintProps = Readonly<{ job: Job; print: Print }>;
 
-/** Where the proposal comes from. */
+/** Explains how the suggested weight was estimated. */
 const hintFor = ({ t }: Words, { estimateSeconds }: Job) =>
   t(estimateSeconds === null ? 'forms.job.notProposed' : 'forms.job.proposed');
 
-/** The same beneath the last of several fields, which also says what is done with it. */
+/** Hint for the last of several fields. Also names the spool that is charged. */
 const bookedFor = ({ t }: Words, { estimateSeconds }: Job, spool: string) =>
   t(estimateSeconds === null ? 'forms.job.cancel.bookedUnknown' : 'forms.job.cancel.bookedProposed', {
     spool,
   });
 
-/** What the print has probably taken, as it was when the form was opened. */
+/** Estimated filament used by the print when the form opened. */
 const useProposed = (job: Job, print: Print) => useState(() => proposedMg(print, job, Date.now()))[0];
 
-/** One copy went wrong: what it took is booked, and it may be tried again. */
+/** Marks a print as failed, records the filament used and optionally requeues the copy. */
 export function FailJob({ job, print }: PrintProps) {
   const words = useWords();
   const { t } = words;
@@ -49,7 +49,7 @@ export function FailJob({ job, print }: PrintProps) {
   );
 }
 
-/** The rest of a print comes from another spool. */
+/** Continues a print from another spool. */
 export function ChangeSpool({ job, print }: PrintProps) {
   const words = useWords();
   const { t } = words;
@@ -84,8 +84,9 @@ export function ChangeSpool({ job, print }: PrintProps) {
 }
 
 /**
- * Those that ran when the form was opened, and behind them any that is started meanwhile: it would else be stopped unasked, and booked
- * with nothing. What is typed stays with its print. None is added while a command may be under way.
+ * Returns the prints running when the form opened, followed by any started since, which would otherwise be
+ * cancelled silently with no usage recorded. Append-only, so input stays with its print. Frozen while a
+ * command may be in flight.
  */
 function usePrintsToCancel(job: Job): readonly Print[] {
   const running = runningPrints(
@@ -99,7 +100,7 @@ function usePrintsToCancel(job: Job): readonly Print[] {
   return prints;
 }
 
-/** Asks before a job is ended, and what the prints of it that run have taken. */
+/** Confirms cancellation and asks how much filament each running print used. */
 export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const words = useWords();
   const { t } = words;
@@ -137,7 +138,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-/** What cancelling means, which differs by whether a printer is at it. */
+/** Describes the effect of cancelling, which depends on whether the job is printing. */
 function cancelWords(
   { t, grams, all }: Words,
   { file, printer, weightMg, copies }: Job,

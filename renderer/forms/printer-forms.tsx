@@ -54,7 +54,7 @@ const MACHINE = [
   ...['materials', 'tags', 'group'],
 ];
 
-/** What the machine can do: jobs that ask for something else are not offered to it. */
+/** Printer capabilities, used to match jobs to printers. */
 function MachineFields() {
   const { t } = useWords();
   const { decimal } = useSchemas();

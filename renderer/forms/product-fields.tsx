@@ -7,7 +7,7 @@ import { MoreFields } from './more-fields.tsx';
 
 export const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };
 
-/** What makes a filament the product it is. The material of one that exists cannot change. */
+/** Fields that identify a filament. The material cannot change after creation. */
 export function ProductFields({ material = true }: Readonly<{ material?: boolean }>) {
   const { t } = useWords();
   return (
@@ -30,7 +30,7 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
   );
 }
 
-/** Any material; the usual ones are suggested, and whatever else the shop has by now. */
+/** Free-text material. Suggests common materials and those already in the shop. */
 function MaterialField() {
   const { t } = useWords();
   const known = useReplica(({ tables }) => materialsOf(tables.filaments));
@@ -45,7 +45,7 @@ const DETAILS = [
   ...['densityMgPerCm3', 'article', 'moreHexes', 'note'],
 ];
 
-/** What is known of a filament beside its name. */
+/** Optional filament properties. */
 export function ProductDetails() {
   const { t, number, money } = useWords();
   return (

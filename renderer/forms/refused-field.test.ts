@@ -20,7 +20,7 @@ const nothing = new Set<string>();
 
 type Case = readonly [fields: ReadonlySet<string>, refusal: Refusal, field: string | null];
 
-/** One of each at least; the compiler asks for a new one where a code is added. */
+/** The type requires an entry for every refusal code. */
 const CASES: {
   [C in RefusalCode]: readonly (Case & readonly [unknown, Extract<Refusal, { code: C }>, unknown])[];
 } = {
@@ -32,7 +32,7 @@ const CASES: {
     [job, { code: 'notFound', params: { kind: 'spool', id: 'S-1' } }, 'spool'],
     [job, { code: 'notFound', params: { kind: 'printer', id: 'P-1' } }, 'printer'],
     [spool, { code: 'notFound', params: { kind: 'filament', id: 'F-1' } }, 'filament'],
-    // The record that the form is about: no field of it is wrong.
+    // The edited record itself is missing, so no field is at fault.
     [new Set(['file', 'note']), { code: 'notFound', params: { kind: 'job', id: 'J-1' } }, null],
   ],
   retired: [
@@ -107,12 +107,12 @@ const CASES: {
   unreadable: [[job, { code: 'unreadable', params: {} }, null]],
 };
 
-describe.each(Object.entries(CASES))('a refusal %s', (_code, cases) => {
-  it('stands at the field that it is about, or at the foot where the form has none', () => {
+describe.each(Object.entries(CASES))("refusedField: %s", (_code, cases) => {
+  it("returns the matching field, or null for a form-level error", () => {
     for (const [fields, refusal, field] of cases) expect(refusedField(refusal, fields)).toBe(field);
   });
 
-  it('never stands at a field that the form does not have', () => {
+  it("never returns a field that the form lacks", () => {
     for (const [, refusal] of cases) expect(refusedField(refusal, nothing)).toBeNull();
   });
 });

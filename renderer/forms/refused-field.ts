@@ -1,12 +1,12 @@
-/** Where in a form a refusal belongs. */
+/** Maps refusals to form fields. */
 import type { Refusal } from '../../shared/domain/answers.ts';
 
-/** What was refused where a form's command has several parts, which are one thing to its user. */
+/** Returns the inner refusal of a batch, which the user sees as one action. */
 export function refusedPart(refusal: Refusal): Refusal {
   return refusal.code === 'inBatch' ? refusedPart(refusal.params.refusal) : refusal;
 }
 
-/** The name of the field that the refusal is about, if the form has it; null means the form's foot. */
+/** Returns the field that the refusal concerns, or null to show it as a form-level error. */
 export function refusedField(refusal: Refusal, fields: ReadonlySet<string>): string | null {
   const candidate = candidateOf(refusal);
   return candidate !== null && fields.has(candidate) ? candidate : null;

@@ -1,19 +1,19 @@
-/** Checks a form by its schema and keeps each issue as it is, for the field to say it in the user's language. */
+/** Validates a form against its schema, preserving the raw issues so fields can localise them. */
 import type { FieldError, FieldErrors, Resolver, ResolverOptions } from 'react-hook-form';
 import type { z } from 'zod';
 
 export type Values = Record<string, string>;
 
-/** An error of a field; `issue` where a schema found it. */
+/** A field error. `issue` is set if it came from the schema. */
 export type Wrong = FieldError & Readonly<{ issue?: z.core.$ZodIssue }>;
 
-/** A field for a date says that it is empty while a part is missing. Here it holds something, which no schema takes. */
+/** A partly filled date input reports an empty value. Substitutes one that fails validation. */
 function halfTyped(fields: ResolverOptions<Values>['fields']): Values {
   const half = Object.entries(fields).filter(([, { ref }]) => 'validity' in ref && ref.validity.badInput);
   return Object.fromEntries(half.map(([name]) => [name, '?']));
 }
 
-/** The first issue of each field, as `react-hook-form` takes them. */
+/** Creates a `react-hook-form` resolver that reports the first issue of each field. */
 export function resolverOf<Body>(schema: z.ZodType<Body>): Resolver<Values, unknown, Body> {
   return (values, _context, { fields }) => {
     const parsed = schema.safeParse({ ...values, ...halfTyped(fields) });

@@ -5,12 +5,12 @@ import { saidAtFirst } from './said-at-first.ts';
 const values = { weight: '412' };
 const doubt = { key: 'key', command: { type: 'job.finish', id: 'J-1' } } as const;
 
-it('a form that was not sent says nothing', () => {
+it("returns null for a draft that was never submitted", () => {
   expect(saidAtFirst(ENGLISH, null)).toBeNull();
   expect(saidAtFirst(ENGLISH, { values, doubt: null })).toBeNull();
 });
 
-it('one that was sent says that it is not known what became of it, also where it is too late to ask', () => {
+it("reports an unknown outcome for a submitted draft, even if it is too late to retry", () => {
   expect(saidAtFirst(ENGLISH, { values, doubt })).toMatch(/could not be confirmed/);
   expect(saidAtFirst(ENGLISH, { values, doubt: null, lost: true })).toMatch(/Check before/);
 });

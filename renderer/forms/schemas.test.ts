@@ -16,7 +16,7 @@ import { SCHEMAS } from './use-schemas.ts';
 
 const schemas = SCHEMAS['.'];
 
-/** Text that people, and those who mean harm, put into fields. */
+/** Malformed and hostile input. */
 const nasty = fc.constantFrom(
   '',
   '  ',
@@ -37,7 +37,7 @@ const number = fc.oneof(
   fc.double({ min: 0, max: 2e5, noNaN: true }).map((value) => value.toFixed(3)),
 );
 
-/** Beside nothing, which these may all be. */
+/** Valid values for fields that may also be empty. */
 const GOOD: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(['widthMm', 'depthMm', 'heightMm', 'nozzleC', 'bedC'].map((name) => [name, ['250']])),
   moreHexes: ['#1a2B3c', '#ffffff, #000000'],
@@ -74,8 +74,8 @@ function textFor(field: string): fc.Arbitrary<string> {
 const valuesOf = ({ fields }: Form) =>
   fc.record(Object.fromEntries(fields.map((field) => [field, textFor(field)] as const)));
 
-describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
-  it('accepts only what makes a command that the workstation takes as it is', () => {
+describe.each(Object.entries(formsOf('.')))("%s form", (type, each) => {
+  it("only produces commands that the contract accepts unchanged", () => {
     let accepted = 0;
     fc.assert(
       fc.property(valuesOf(each), (values) => {
@@ -87,9 +87,9 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
           expect(type).toContain(command.type.split('.')[0]);
         const taken = CommandSchema.safeParse(command);
         expect(taken.error).toBeUndefined();
-        // The form has trimmed all there is: the workstation only adds what it does not ask for.
+        // The form has already trimmed everything, so the contract only adds defaults.
         expect(taken.data).toMatchObject(command);
-        // What goes over the wire is the same command.
+        // The command survives a JSON round trip.
         expect(CommandSchema.parse(JSON.parse(JSON.stringify(command)))).toEqual(taken.data);
       }),
       { numRuns: 300 },
@@ -97,7 +97,7 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
     expect(accepted).toBeGreaterThan(5);
   });
 
-  it('names a field of its own in every complaint, and completes the sentence that begins with its label', () => {
+  it("reports every issue on one of its fields, as a full sentence", () => {
     fc.assert(
       fc.property(valuesOf(each), (values) => {
         for (const issue of each.schema.safeParse(values).error?.issues ?? []) {
@@ -111,22 +111,22 @@ describe.each(Object.entries(formsOf('.')))('the form for %s', (type, each) => {
   });
 });
 
-describe('strange text', () => {
+describe("unusual text", () => {
   const STRANGE = {
-    'of 300 characters': 'x'.repeat(300),
-    'from right to left': 'שלום עולם',
-    'of emoji': '👩🏽‍🚀🧵',
-    'like HTML': '<img src=x onerror=alert(1)>',
-    'of a template': '{{7*7}} ${7*7}',
-    'with a control character': 'a\u0000b',
-    'that turns its direction round': 'a\u202eb',
-    'cut in half': 'a\ud800',
+    '300 characters': 'x'.repeat(300),
+    'right-to-left text': 'שלום עולם',
+    'emoji sequences': '👩🏽‍🚀🧵',
+    'HTML markup': '<img src=x onerror=alert(1)>',
+    'template syntax': '{{7*7}} ${7*7}',
+    'a control character': 'a\u0000b',
+    'a bidi override': 'a\u202eb',
+    'a lone surrogate': 'a\ud800',
   } as const;
-  // What is chosen rather than typed.
+  // Selects and checkboxes.
   const CHOSEN = new Set(['of', 'withReel', 'retry', 'to', 'printer', 'spool', 'filament']);
 
-  describe.each(Object.entries(formsOf('.')))('in the form for %s', (_type, { fields, schema }) => {
-    it.each(Object.entries(STRANGE))('%s: every field takes it whole or says why not', (_what, typed) => {
+  describe.each(Object.entries(formsOf('.')))("%s form", (_type, { fields, schema }) => {
+    it.each(Object.entries(STRANGE))("%s: every field preserves it or reports an error", (_what, typed) => {
       for (const name of fields.filter((each) => !CHOSEN.has(each)))
         for (const kind of [
           { of: 'new', withReel: 'yes' },
@@ -139,7 +139,7 @@ describe('strange text', () => {
           });
           const own = parsed.error?.issues.filter(({ path }) => path[0] === name) ?? [];
           const alone = own.length === 0 ? fieldOf(schema, name, kind)?.safeParse(typed) : undefined;
-          // Materials are kept in capitals; a list is split at its commas, of which there are none here.
+          // Materials are stored in upper case. Lists are split at commas, but these inputs have none.
           if (alone?.success)
             expect(JSON.stringify(alone.data).toLowerCase()).toContain(
               JSON.stringify(typed).toLowerCase().slice(1, -1),
@@ -150,7 +150,7 @@ describe('strange text', () => {
     });
   });
 
-  /** The schema of one field of a form, under whatever is around its object. */
+  /** Finds a field's schema, unwrapping pipes and unions. */
   function fieldOf(
     schema: unknown,
     name: string,
@@ -165,11 +165,11 @@ describe('strange text', () => {
   }
 });
 
-describe('what the workstation takes', () => {
+describe("parity with the contract", () => {
   const text = fc.string({ maxLength: 60, unit: 'grapheme' });
   const mg = fc.integer({ min: 1, max: 100_000_000 });
 
-  it('as a printer, the form can say', () => {
+  it("the printer form accepts exactly what the contract accepts", () => {
     fc.assert(
       fc.property(fc.record({ id: text, maker: text, model: text, note: text }), (fields) => {
         const command = CommandSchema.safeParse({ type: 'printer.create', ...fields });
@@ -183,7 +183,7 @@ describe('what the workstation takes', () => {
     }
   });
 
-  it('as a job, the form can say, to the milligram', () => {
+  it("the job form can express any weight to the milligram", () => {
     fc.assert(
       fc.property(mg, (weightMg) => {
         const typed = {
@@ -202,13 +202,13 @@ describe('what the workstation takes', () => {
   });
 });
 
-describe('a record', () => {
+describe("edit forms", () => {
   it.each([
     ['printer', 'printerEdit', aPrinter, printerDefaults],
     ['filament', 'filamentEdit', aFilament, filamentDefaults],
     ['spool', 'spoolEdit', aSpool, spoolDefaults],
     ['job', 'jobEdit', aJob, jobDefaults],
-  ] as const)('of a %s is read back as it was shown, in either habit', (_kind, schema, make, defaults) => {
+  ] as const)("round-trip a %s with either decimal separator", (_kind, schema, make, defaults) => {
     const details = {
       ...{ slots: 5, nozzlesUm: [250, 400], widthMm: 360, tags: ['a', 'b'], materials: ['PLA', 'PA'] },
       ...{
@@ -237,10 +237,10 @@ describe('a record', () => {
   });
 });
 
-describe('a job', () => {
+describe("job form", () => {
   const typed = { ...jobDefaults('.', null), id: '', file: 'a.gcode', weightMg: '5' };
 
-  it('is for any printer and any spool of a material, and that has to be said', () => {
+  it("requires a material if no spool is selected", () => {
     const { error } = schemas.jobCreate.safeParse(typed);
     expect(error?.issues).toMatchObject([{ path: ['material'], params: { reason: 'empty' } }]);
     expect(schemas.jobCreate.parse({ ...typed, material: 'petg', colour: ' Teal ' })).toMatchObject({
@@ -251,13 +251,13 @@ describe('a job', () => {
     });
   });
 
-  it('that names its spool asks for nothing beside it', () => {
+  it("drops material and colour if a spool is selected", () => {
     const named = schemas.jobCreate.parse({ ...typed, spool: 'S-1', material: 'PETG', colour: 'Teal' });
     expect(named).toMatchObject({ spool: 'S-1', material: null, colour: null });
   });
 });
 
-describe('a spool', () => {
+describe("spool form", () => {
   const amounts = {
     ...{ totalMg: '1000', remainingMg: '', id: '', location: '', count: '1' },
     ...spoolDefaults('.', null),
@@ -268,12 +268,12 @@ describe('a spool', () => {
     ...schemas.spoolCreate.parse(values),
   });
 
-  it('is full where nobody says what is left', () => {
+  it("defaults to a full spool", () => {
     const command = make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...amounts });
     expect(command).toMatchObject({ filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg: 1_000_000 });
   });
 
-  it('was opened and dried when somebody says so', () => {
+  it("accepts optional opened and dried dates", () => {
     const said = { ...amounts, openedAt: '2027-03-01T08:30', driedAt: '' };
     expect(make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...said })).toMatchObject({
       openedAt: new Date(2027, 2, 1, 8, 30).getTime(),
@@ -281,25 +281,25 @@ describe('a spool', () => {
     });
   });
 
-  it('is of any material, however unusual', () => {
+  it("accepts any material", () => {
     const command = make({ of: 'new', ...emptyProduct, material: 'pp-gf30', colour: 'Grey', ...amounts });
     expect(command).toMatchObject({ filament: { product: { material: 'PP-GF30' } } });
   });
 
-  it('is not full where somebody says that nothing is left', () => {
+  it("treats a remaining weight of 0 as empty", () => {
     expect(make({ of: 'listed', filament: 'F-1', ...amounts, remainingMg: '0' })).toMatchObject({
       remainingMg: 0,
     });
   });
 
-  it('of a new filament heeds the product and not what was chosen in the list before', () => {
+  it("ignores the selected filament when creating a new one", () => {
     const command = make({ of: 'new', filament: 'F-1', ...emptyProduct, colour: 'Red', ...amounts });
     expect(command).toMatchObject({
       filament: { product: { maker: '', material: 'PLA', colour: 'Red', hex: null } },
     });
   });
 
-  it('of a listed one does not mind what was typed of a new one', () => {
+  it("ignores the new-filament fields when using an existing one", () => {
     const values = { of: 'listed', filament: 'F-1', ...emptyProduct, hex: 'no colour', ...amounts };
     expect(schemas.spoolCreate.safeParse(values).success).toBe(true);
   });

@@ -1,6 +1,6 @@
 /**
- * One schema for each form: the fields' text in, the command's body out. The rules for values are the
- * contract's own; only how they are typed is added here, which differs by what stands before decimals.
+ * Form schemas, which parse field text into command bodies. Validation rules come from the contract; this
+ * adds only the parsing, which depends on the decimal separator.
  */
 import { z } from 'zod';
 import { Commands } from '../../shared/domain/commands.ts';
@@ -34,7 +34,7 @@ export const spoolFormFields = omitFields(editableSpoolFields, 'priceCents');
 const remaining = text.transform((typed) => (typed.trim() === '' ? undefined : typed));
 const weighing = { note: Commands['spool.weigh'].shape.note.unwrap() };
 
-/** Into a slot of a printer, `PRINTER/SLOT` as the list of slots has it, or to a shelf. */
+/** `to` is `PRINTER/SLOT` for a printer slot, or empty for a shelf. */
 export const spoolMove = z
   .object({ to: text, location: spool.location.unwrap() })
   .transform(({ to, location }) => {
@@ -62,7 +62,7 @@ export function spoolSchemas(decimal: Decimal) {
     count: amount(spool.count.unwrap(), WHOLE, decimal),
     ...spoolEdit.shape,
   };
-  /** Spools of a filament in the list, or of a new one. */
+  /** Spools of an existing or a new filament. */
   const spoolCreate = z
     .discriminatedUnion('of', [
       z
@@ -76,14 +76,14 @@ export function spoolSchemas(decimal: Decimal) {
         })),
     ])
     .transform((body) => ({ ...body, remainingMg: body.remainingMg ?? body.totalMg }));
-  /** What the scales show. */
+  /** The scale reading. */
   const spoolWeight = grams(spool.remainingMg, decimal);
   const net = z.object({ withReel: z.literal(''), remainingMg: spoolWeight, ...weighing });
   const gross = z.object({ withReel: z.literal('yes'), grossMg: spoolWeight, ...weighing });
   const reel = { emptyReelMg: grams(spool.emptyReelMg.unwrap().unwrap(), decimal) };
-  /** `withReel` is a box that is ticked or not: then the other weight is of no concern. */
+  /** The `withReel` checkbox selects gross or net weight; the other field is ignored. */
   const spoolWeigh = z.discriminatedUnion('withReel', [net, gross]).transform(weightOf);
-  /** The same where nobody knows yet what the empty reel weighs. */
+  /** Also asks for the empty reel weight, for spools without one on record. */
   const spoolWeighReel = z.discriminatedUnion('withReel', [net, gross.extend(reel)]).transform(weightOf);
   return { spoolCreate, spoolEdit, spoolWeight, spoolWeigh, spoolWeighReel };
 }

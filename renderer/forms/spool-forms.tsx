@@ -15,7 +15,7 @@ import { numberText } from './texts.ts';
 import { useSchemas } from './use-schemas.ts';
 import { weighing } from './weighing.ts';
 
-/** `filament` is chosen already where the spool is added to one. */
+/** Preselects `filament` if given. */
 export function AddSpool({ filament }: Readonly<{ filament?: string | undefined }>) {
   const { t } = useWords();
   const { spoolCreate, decimal } = useSchemas();
@@ -102,7 +102,10 @@ function WhichFilament() {
   );
 }
 
-/** With the reel, its weight has to be known: here, or with the filament; where it is not, it is asked for and kept. */
+/**
+ * A gross weight needs the empty reel weight. If neither the spool nor its filament has one, the form asks
+ * for it and saves it.
+ */
 export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
   const { t, grams } = useWords();
   const { spoolWeigh, spoolWeighReel, decimal } = useSchemas();
@@ -110,7 +113,7 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
   const known = useReplica(
     ({ tables }) => spool.emptyReelMg ?? tables.filaments.get(spool.filament)?.emptyReelMg ?? null,
   );
-  // As it was when the form was opened: the field does not go away under somebody's hands.
+  // Fixed when the form opens, so the field cannot disappear while the user types.
   const [reelMg] = useState(known);
   const total = grams(spool.totalMg);
   return (

@@ -14,7 +14,7 @@ const place = z.object({ printer: Id, spool: Id });
 
 type StartAnywayProps = Readonly<{ job: Job; printer: string; spool: string }>;
 
-/** For people who stand in front of the printer and know better: starts a job although it does not fit. */
+/** Lets an operator override compatibility checks and start a job. */
 export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
   const { id, file } = job;
   const words = useWords();
@@ -42,7 +42,7 @@ export function StartAnyway({ job, printer, spool }: StartAnywayProps) {
   );
 }
 
-/** What would be overruled at the chosen place, and what cannot be. */
+/** Lists the overridable and blocking problems for the selected printer and spool. */
 function Reasons({ job }: Readonly<{ job: string }>) {
   const [printer = '', spool = ''] = useWatch<Record<string, string>>({ name: ['printer', 'spool'] });
   const tables = useReplica((replica) => replica.tables);

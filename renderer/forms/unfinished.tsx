@@ -2,11 +2,11 @@ import { History } from 'lucide-react';
 import { useOffered } from '../store/drafts.ts';
 import { useWords } from '../store/language.ts';
 
-/** Offers what was typed here before, in a window that is gone by now. */
+/** Offers to restore a draft of this form left by a closed window. */
 export function Unfinished() {
   const { t, dateAndTime } = useWords();
   const offered = useOffered();
-  // The region is there before the words are, or screen readers would not speak them.
+  // Screen readers only announce a live region that existed before its content.
   return (
     <div role="status" className="unfinished">
       {offered && (

@@ -1,4 +1,4 @@
-/** The schemas of all forms, by how numbers are written where the user lives. */
+/** All form schemas, per decimal separator. */
 import { useWords } from '../store/language.ts';
 import { jobSchemas } from './job-schemas.ts';
 import { filamentSchemas, printerSchemas, spoolSchemas } from './schemas.ts';
@@ -14,13 +14,16 @@ export type Schemas = ReturnType<typeof create>;
 
 export const SCHEMAS: Readonly<Record<Decimal, Schemas>> = { '.': create('.'), ',': create(',') };
 
-/** What stands before decimals in that place. @param locale a BCP 47 tag */
+/**
+ * Returns the locale's decimal separator.
+ * @param locale a BCP 47 tag
+ */
 export function decimalOf(locale: string): Decimal {
   const parts = new Intl.NumberFormat(locale).formatToParts(0.5);
   return parts.find(({ type }) => type === 'decimal')?.value === ',' ? ',' : '.';
 }
 
-/** How numbers are written here, and the schemas that read them so. */
+/** Returns the user's decimal separator and the matching schemas. */
 export function useSchemas(): Schemas & Readonly<{ decimal: Decimal }> {
   const decimal = decimalOf(useWords().locale);
   return { ...SCHEMAS[decimal], decimal };

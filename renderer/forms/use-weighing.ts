@@ -15,11 +15,11 @@ import { useSchemas } from './use-schemas.ts';
 export type WeighingHere = Readonly<{
   weighing: Weighing;
   busy: boolean;
-  /** It may have been saved: the same key tells. */
+  /** A command with an unknown outcome, to be retried with the same key. */
   doubt: Doubt | null;
-  /** What is wrong with the weight, or why it was not taken. */
+  /** Validation or command error. */
   said: string | null;
-  /** What was saved last. */
+  /** Confirmation of the last saved weight. */
   saved: string;
   type: (weight: string) => void;
   weighWithReel: (withReel: boolean) => void;
@@ -29,8 +29,8 @@ export type WeighingHere = Readonly<{
 }>;
 
 /**
- * Weighing these spools one after the other. What is typed stays until the shop has taken it: through refusals, a shop
- * that is reading only, and a reload of the page.
+ * State for weighing spools one by one. Input is kept until the shop accepts it, across refusals, read-only
+ * periods and reloads.
  */
 export function useWeighing(ids: readonly string[]): WeighingHere {
   const commander = useCommander();
@@ -50,7 +50,7 @@ export function useWeighing(ids: readonly string[]): WeighingHere {
     keepDraft({ values: asTexts(next), doubt: doubted });
   };
 
-  /** Not while one is sent: it would be gone with that one. */
+  /** Ignores input while saving, since it would be lost on advancing to the next spool. */
   const change = (typed: Partial<Pick<Weighing, 'weight' | 'withReel'>>) => {
     if (!busy) go({ ...weighing, ...typed });
   };
@@ -98,7 +98,7 @@ export function useWeighing(ids: readonly string[]): WeighingHere {
     void send(id, { key: newKey(), command: { type: 'spool.weigh', id, ...weight } });
   };
 
-  /** To another spool without a weight for this one. */
+  /** Moves to another spool without saving this one. */
   const leave = (at: number) => {
     if (busy) return;
     setSaid(null);

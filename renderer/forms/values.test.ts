@@ -11,13 +11,13 @@ const mg = z.int().min(0, 'must not be negative').max(MAX_MG, 'must be at most 1
 const amount = grams(mg, '.');
 const german = grams(mg, ',');
 
-/** What is wrong with it, as English says it. */
+/** Returns the first issue in English, or `accepted`. */
 function refusal(schema: z.ZodType, typed: unknown): string {
   const [issue] = schema.safeParse(typed).error?.issues ?? [];
   return issue ? issueWords(ENGLISH, issue, 'It', 'weightMg') : 'accepted';
 }
 
-describe('grams as people type them', () => {
+describe("grams", () => {
   it.each([
     ['120', 120_000],
     ['12.5', 12_500],
@@ -27,7 +27,7 @@ describe('grams as people type them', () => {
     ['12.', 12_000],
     ['007', 7_000],
     ['100000', MAX_MG],
-  ])('%s is %i mg', (typed, mg) => {
+  ])("parses %s as %i mg", (typed, mg) => {
     expect(amount.parse(typed)).toBe(mg);
   });
 
@@ -45,7 +45,7 @@ describe('grams as people type them', () => {
     '١٢',
     '1 2',
     '.5',
-  ])('%s is not a number of grams', (typed) => {
+  ])("rejects %s", (typed) => {
     expect(refusal(amount, typed)).toBe('It must be a number like 120 or 12.5.');
   });
 
@@ -53,14 +53,14 @@ describe('grams as people type them', () => {
     ['12,500', '12.500'],
     ['1,000', '1.000'],
     [' 999,125 ', '999.125'],
-  ])('thousands to an Englishman are not guessed at: %s, nor to a German: %s', (english, other) => {
+  ])("rejects as ambiguous %s in English and %s in German", (english, other) => {
     expect(refusal(amount, english)).toMatch(/^It is ambiguous: enter \d+ or \d+\.\d+\.$/);
     expect(refusal(german, other)).toContain('is ambiguous');
-    // The other way round there is nothing to guess.
+    // With the locale's own decimal separator there is no ambiguity.
     expect(amount.parse(other)).toBe(german.parse(english));
   });
 
-  it('what is no thousands is read, point or comma', () => {
+  it("accepts either separator if it cannot be a thousands separator", () => {
     for (const schema of [amount, german]) {
       expect(schema.parse('0,125')).toBe(125);
       expect(schema.parse('0.125')).toBe(125);
@@ -71,18 +71,18 @@ describe('grams as people type them', () => {
     }
   });
 
-  it('too much is told as too much, however much', () => {
+  it("reports arbitrarily large values as too large", () => {
     expect(refusal(amount, '100000.001')).toBe('It must be at most 100 kg.');
     expect(refusal(amount, '999999999999999')).toBe('It must be at most 100 kg.');
     expect(refusal(amount, '9'.repeat(400))).toBe('It must be at most 100 kg.');
   });
 
-  it('nothing is told as nothing', () => {
+  it("reports blank input as empty", () => {
     expect(refusal(amount, '')).toBe('It must not be empty.');
     expect(refusal(amount, '   ')).toBe('It must not be empty.');
   });
 
-  it('what the console shows of any amount is read back as that amount', () => {
+  it("round-trips any formatted amount", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: MAX_MG }), (mg) => {
         expect(amount.parse(numberText(mg, '.', 1_000))).toBe(mg);
@@ -91,7 +91,7 @@ describe('grams as people type them', () => {
     );
   });
 
-  it('any text is refused or gives a whole number of milligrams in bounds', () => {
+  it("rejects the input or returns whole milligrams within bounds", () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.double().map(String), fc.bigInt().map(String)), (typed) => {
         const { data } = amount.safeParse(typed);
@@ -104,12 +104,12 @@ describe('grams as people type them', () => {
   });
 });
 
-describe('an id', () => {
-  it('may be left to the shop', () => {
+describe("optionalId", () => {
+  it("parses blank input as undefined", () => {
     for (const typed of ['', '  ']) expect(optionalId.parse(typed)).toBeUndefined();
   });
 
-  it('is trimmed, and refused where the contract refuses it', () => {
+  it("trims the id and applies the contract's rules", () => {
     expect(optionalId.parse(' MK4S-1 ')).toBe('MK4S-1');
     expect(refusal(optionalId, 'x'.repeat(65))).toBe('It must be at most 64 characters.');
     expect(refusal(optionalId, '__proto__')).toBe('It is a reserved word.');
@@ -118,11 +118,11 @@ describe('an id', () => {
   });
 });
 
-describe('several numbers', () => {
+describe("amounts", () => {
   const schema = z.array(z.int().min(50));
   const typed = { '.': '0.4, 0.6', ',': '0,4; 0,6' };
 
-  it('have commas between them, or semicolons where they have commas themselves', () => {
+  it("splits on commas, or on semicolons with decimal commas", () => {
     for (const decimal of ['.', ','] as const) {
       const several = amounts(schema, MILLIMETRES, decimal);
       for (const text of [...Object.values(typed), '0.4;0.6'])
@@ -133,26 +133,26 @@ describe('several numbers', () => {
     }
   });
 
-  it('are not cut at a comma that stands before decimals', () => {
+  it("does not split on a decimal comma", () => {
     expect(amounts(schema, MILLIMETRES, ',').parse('1,2')).toEqual([1_200]);
     expect(amounts(schema, MILLIMETRES, ',').parse('0,4, 0,6')).toEqual([400, 600]);
   });
 
-  it('that are none say what they should look like', () => {
+  it("shows an example for invalid input", () => {
     expect(refusal(amounts(schema, MILLIMETRES, '.'), '0.4 and 0.6')).toBe(
       'It must be numbers like 0.4, 0.6.',
     );
   });
 });
 
-it('a field that may be unknown gives null where it is blank', () => {
+it("blankAsNull parses blank input as null", () => {
   const known = blankAsNull(z.string().max(2).nullable());
   expect(known.parse(' ')).toBeNull();
   expect(known.parse(' ab ')).toBe('ab');
   expect(refusal(known, 'abc')).toBe('It must be at most 2 characters.');
 });
 
-it('a list is read as it was shown, with commas in its words too', () => {
+it("list round-trips items that contain commas", () => {
   const words = list(z.array(z.string()));
   for (const tags of [[], ['dry', 'fast'], ['PLA, dry'], ['PLA, dry', 'fast']])
     expect(words.parse(listText(tags))).toEqual(tags);

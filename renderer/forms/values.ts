@@ -1,8 +1,8 @@
-/** What people type into fields, turned into what commands carry. All form values are text. */
+/** Parses field text into command values. All form values are text. */
 import { z } from 'zod';
 import { Id } from '../../shared/domain/text.ts';
 
-/** An id that may be left empty: one is generated then. */
+/** An optional id. The shop generates one if it is blank. */
 export const optionalId = z
   .string()
   .transform((text) => (text.trim() === '' ? undefined : text))
@@ -11,15 +11,18 @@ export const optionalId = z
 /** A number with up to three decimals, point or comma. */
 const NUMBER = /^-?\d+(?:[.,]\d{0,3})?$/;
 
-/** What stands before the decimals where the user lives. */
+/** The locale's decimal separator. */
 export type Decimal = '.' | ',';
-/** What could be thousands as well as decimals, by what stands before the decimals: `1.000` to a German. */
+/** Matches input whose separator could mean thousands or decimals, such as `1.000` in German. */
 const EITHER: Readonly<Record<Decimal, RegExp>> = {
   '.': /^-?[1-9]\d{0,2},\d{3}$/,
   ',': /^-?[1-9]\d{0,2}\.\d{3}$/,
 };
 
-/** What a field says in another unit than it is kept in; `example` names what a good one looks like. */
+/**
+ * A display unit. `factor` converts it to the stored unit; `example` selects the sample value in error
+ * messages.
+ */
 export type Unit = Readonly<{ factor: number; example: Example }>;
 export type Example = 'grams' | 'millimetres' | 'density' | 'money' | 'whole';
 export const GRAMS: Unit = { factor: 1_000, example: 'grams' };
@@ -28,35 +31,34 @@ export const DENSITY: Unit = { factor: 1_000, example: 'density' };
 export const MONEY: Unit = { factor: 100, example: 'money' };
 export const WHOLE: Unit = { factor: 1, example: 'whole' };
 
-/** What only a form can find wrong with what is typed; `issue-words.ts` has the words. */
+/** Form-specific validation issues, localised by `formatIssue`. */
 export type Reason =
   | Readonly<{ reason: 'empty' | 'duration' | 'moment' }>
   | Readonly<{ reason: 'number' | 'numbers'; example: Example }>
   | Readonly<{ reason: 'twoWays'; typed: string }>;
 
-/** The kept number, or what is wrong. */
+/** Returns the number in its stored unit, or the reason it is invalid. */
 function read(text: string, { factor, example }: Unit, decimal: Decimal): number | Reason {
   const trimmed = text.trim();
   if (trimmed === '') return { reason: 'empty' };
   if (EITHER[decimal].test(trimmed)) return { reason: 'twoWays', typed: trimmed };
   if (!NUMBER.test(trimmed)) return { reason: 'number', example };
   const value = Number(trimmed.replace(',', '.')) * factor;
-  // However many digits: the schema then says that it is too much, not that it is no number.
+  // Clamp so the schema reports huge values as too large rather than as not a number.
   const most = Math.min(Number.MAX_SAFE_INTEGER, Math.max(Number.MIN_SAFE_INTEGER, value));
-  // A half of what is counted is a slip; what is measured is rounded.
+  // Measurements are rounded; a fractional count is left to fail validation.
   return factor === 1 ? most : Math.round(most);
 }
 
-/** Tells of a form's own issue. */
 const wrong = (context: z.RefinementCtx, reason: Reason) =>
   context.addIssue({ code: 'custom', params: reason });
 
-/** Tells of a schema's first issue as one of the field: a form has no field for a part of one. */
+/** Reports a nested schema's first issue on the field itself, since sub-paths have no input. */
 function pass(context: z.RefinementCtx, { issues: [first] }: z.ZodError): void {
   if (first) context.addIssue({ ...first, path: [] });
 }
 
-/** A field with an amount, handed in its kept unit to the contract's own schema for it. */
+/** Parses a number, converts it to the stored unit and validates it with `schema`. */
 export function amount<S extends z.ZodType<number, number>>(schema: S, unit: Unit, decimal: Decimal) {
   return z
     .string()
@@ -69,7 +71,7 @@ export function amount<S extends z.ZodType<number, number>>(schema: S, unit: Uni
     .pipe(schema);
 }
 
-/** A field in grams. Nothing weighs less than nothing. */
+/** Parses a non-negative weight in grams. */
 export function grams<S extends z.ZodType<number, number>>(schema: S, decimal: Decimal) {
   return z
     .string()
@@ -79,7 +81,7 @@ export function grams<S extends z.ZodType<number, number>>(schema: S, decimal: D
     .pipe(amount(schema, GRAMS, decimal));
 }
 
-/** Empty text means that nothing is known; anything else is for `schema`. */
+/** Parses blank text as null and anything else with `schema`. */
 export function blankAsNull<T>(schema: z.ZodType<T, string> | z.ZodType<T, string | null>) {
   return z.string().transform((text, context): T | null => {
     const trimmed = text.trim();
@@ -91,7 +93,7 @@ export function blankAsNull<T>(schema: z.ZodType<T, string> | z.ZodType<T, strin
   });
 }
 
-/** Several words with commas or semicolons between them. */
+/** Parses a comma- or semicolon-separated list. */
 export function list<S extends z.ZodType>(schema: S) {
   return z.string().transform((text, context): z.output<S> => {
     const parsed = schema.safeParse(parts(text, text.includes(';') ? ';' : ','));
@@ -101,7 +103,7 @@ export function list<S extends z.ZodType>(schema: S) {
   });
 }
 
-/** Several numbers; with semicolons, or with commas and space, where the numbers have commas. */
+/** Parses a list of numbers. With decimal commas, the separator is a semicolon or a comma plus a space. */
 export function amounts<S extends z.ZodType>(schema: S, unit: Unit, decimal: Decimal) {
   return z.string().transform((text, context): z.output<S> => {
     const items = parts(text, text.includes(';') ? ';' : decimal === ',' ? /,\s+/ : ',').map((each) =>
@@ -127,7 +129,7 @@ const parts = (text: string, separator: string | RegExp) =>
 
 const HOURS = /^(\d{1,4}):([0-5]\d)$/;
 
-/** `2:30`, in seconds. */
+/** Parses `h:mm` into seconds. */
 export function duration<S extends z.ZodType<number, number>>(schema: S) {
   return z
     .string()
@@ -140,7 +142,7 @@ export function duration<S extends z.ZodType<number, number>>(schema: S) {
     .pipe(schema);
 }
 
-/** A date with its time, where this window is, in epoch milliseconds. */
+/** Parses a local date and time into epoch milliseconds. */
 export function localMoment<S extends z.ZodType<number, number>>(schema: S) {
   return z
     .string()

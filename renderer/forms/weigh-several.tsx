@@ -14,14 +14,14 @@ import { Unfinished } from './unfinished.tsx';
 import { useWeighing } from './use-weighing.ts';
 import type { WeighingHere } from './use-weighing.ts';
 
-/** The spools one after the other on the scales: type, Enter, next. Each weight is a command of its own. */
+/** Weighs spools one by one; Enter saves and advances. Each weight is a separate command. */
 export function WeighSeveral({ ids }: Readonly<{ ids: readonly string[] }>) {
   const words = useWords();
   const { t, number } = words;
   const here = useWeighing(ids);
   const close = () => {
     const outcome = outcomeWords(words, { kind: 'unknown' });
-    // While it is asked about, its answer says it.
+    // A command in flight reports its own outcome.
     leaveForm(
       here.busy ? null : here.doubt,
       t('forms.outcome', { title: t('filament.weighing.title'), outcome }),
@@ -113,7 +113,7 @@ function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>)
   const reelMg = useReplica(
     ({ tables }) => spool.emptyReelMg ?? tables.filaments.get(spool.filament)?.emptyReelMg ?? null,
   );
-  // The next spool, and a weight that was not taken, are typed at once.
+  // Focus the input for each new spool and after an error.
   useLayoutEffect(() => field.current?.focus(), [here.said]);
   const reelHint =
     reelMg === null ? t('filament.weighing.noReel') : t('filament.weighing.reel', { reel: grams(reelMg) });
@@ -134,7 +134,7 @@ function Scales({ spool, here }: Readonly<{ spool: Spool; here: WeighingHere }>)
             inputMode="decimal"
             className="numeric"
             autoComplete="off"
-            // Not disabled: that would take the focus away.
+            // `disabled` would drop the focus.
             readOnly={here.busy}
             value={weight}
             aria-invalid={here.said !== null}

@@ -1,6 +1,6 @@
 import type { CommandInput } from '../../shared/domain/commands.ts';
 
-/** What the form for weighing hands in; `emptyReelMg` where it was asked for. In milligrams. */
+/** Output of the weigh form, in milligrams. `emptyReelMg` is set if the form asked for it. */
 type Weighing = Readonly<{
   note: string;
   remainingMg?: number;
@@ -8,7 +8,7 @@ type Weighing = Readonly<{
   emptyReelMg?: number;
 }>;
 
-/** The command for it: what the reel weighs is kept at the spool together with the weighing, or not at all. */
+/** Builds the weigh command. A new reel weight is saved atomically with it. */
 export function weighing(id: string, { emptyReelMg, ...weight }: Weighing): CommandInput {
   const weigh = { type: 'spool.weigh', id, ...weight } as const;
   if (emptyReelMg === undefined) return weigh;

@@ -11,7 +11,7 @@ type FileDropProps = Readonly<{
   onFile: (file: File) => void;
 }>;
 
-/** Where a file is dropped, or chosen by a button; then its name, and how to choose another. */
+/** Drop zone and file picker. Shows the selected file's name. */
 export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   const input = useRef<HTMLInputElement>(null);
   const { t, dateAndTime } = useWords();
@@ -51,7 +51,7 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
         accept=".csv,.tsv,.txt,.json,text/csv,application/json"
         onChange={(event) => {
           const [file] = event.target.files ?? [];
-          // The same one can be chosen again, once it was mended.
+          // Reset so the same file can be selected again after it is fixed.
           event.target.value = '';
           if (file !== undefined && enabled) onFile(file);
         }}
@@ -60,7 +60,10 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   );
 }
 
-/** A file dropped anywhere in the window: beside the dialog a browser would leave the console to show it. */
+/**
+ * Accepts drops anywhere in the window; the browser would otherwise navigate to a file dropped outside the
+ * dialog.
+ */
 function useWindowDrop(enabled: boolean, onFile: (file: File) => void): boolean {
   const [over, setOver] = useState(false);
   const taking = useRef({ enabled, onFile });

@@ -9,7 +9,7 @@ import { isReady } from './import-steps.ts';
 import { PlanView } from './plan-view.tsx';
 import { type Import, useImport } from './use-import.ts';
 
-/** Brings a file in: choose it, see what it would do, do all of it or nothing. */
+/** Lets the user select a file, preview its changes and import it atomically. */
 export function ImportDialog() {
   const bring = useImport();
   const { step, choose, close } = bring;
@@ -37,7 +37,7 @@ export function ImportDialog() {
   );
 }
 
-/** What is going on, or what came of it. The regions are there before the words are, or nobody would hear them. */
+/** Progress or result. The live regions are always mounted so screen readers announce them. */
 function Said({ bring: { step } }: Readonly<{ bring: Import }>) {
   const { t } = useWords();
   const wrong = step.step === 'choose' || step.step === 'looked' ? step.said : null;
@@ -76,7 +76,7 @@ function Foot({ bring: { step, send, close } }: Readonly<{ bring: Import }>) {
           {t(isNothing || step.step === 'doubt' ? 'imports.close' : 'imports.cancel')}
         </button>
       )}
-      {/* One button all along, so that it keeps the focus. */}
+      {/* The same button serves every step, so it keeps the focus. */}
       {(isReady(step) || step.step === 'sending' || step.step === 'doubt' || isDone) && (
         <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>
           {t(isDone ? 'imports.done' : step.step === 'doubt' ? 'imports.checkAgain' : bringIn)}

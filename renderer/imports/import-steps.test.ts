@@ -20,20 +20,20 @@ const planned: Planned = {
 };
 const looked = afterLook(ENGLISH, CHOSEN, { ok: true, planned });
 
-describe('a file', () => {
-  it('that was looked at can be sent, as one command', () => {
+describe("preview", () => {
+  it("can be submitted as one batch", () => {
     expect(isReady(looked)).toBe(true);
     expect(commandOf(planned)).toEqual({ type: 'batch', commands: planned.commands });
   });
 
-  it('in which something is wrong, or nothing new, cannot', () => {
+  it("cannot be submitted without commands", () => {
     expect(isReady(afterLook(ENGLISH, CHOSEN, { ok: true, planned: { ...planned, commands: [] } }))).toBe(
       false,
     );
     expect(isReady(CHOOSE)).toBe(false);
   });
 
-  it('that could not be looked at is chosen anew, and why', () => {
+  it("returns to file selection with the reason if it fails", () => {
     expect(afterLook(ENGLISH, CHOSEN, { ok: false, why: { code: 'unreadable' } })).toMatchObject({
       step: 'choose',
       said: expect.stringMatching(/cannot be read/) as string,
@@ -41,33 +41,33 @@ describe('a file', () => {
   });
 });
 
-describe('in a page that was loaded anew', () => {
+describe("after a reload", () => {
   const values = { name: 'printers.csv' };
 
-  it('nothing was chosen, or the same file is looked at again, as what it was said to be', () => {
+  it("starts over without a draft, or previews the saved file as its saved kind", () => {
     expect(afterLoad(ENGLISH, null)).toBe(CHOOSE);
     expect(afterLoad(ENGLISH, { values: {}, doubt: null })).toBe(CHOOSE);
     const chosen = { ...CHOSEN, kind: 'spools' } as const;
     expect(afterLoad(ENGLISH, { values: draftOf(chosen), doubt: null })).toEqual({ step: 'looking', chosen });
   });
 
-  it('a file that is gone is to be chosen again', () => {
+  it("asks for the file again if it is missing", () => {
     expect(afterLoss(ENGLISH, CHOSEN, null)).toMatchObject({
       step: 'choose',
       said: expect.stringMatching(/Choose printers\.csv again/) as string,
     });
-    // Nobody says that nothing of it was brought in where that is not known.
+    // Must not claim that nothing was imported if the outcome is unknown.
     expect(afterLoss(ENGLISH, CHOSEN, 'It was sent.')).toMatchObject({ said: 'It was sent.' });
   });
 
-  it('it can be asked what became of what was sent', () => {
+  it("offers to check on an unconfirmed import", () => {
     const doubt = { key: 'k', command: commandOf(planned) };
     expect(afterLoad(ENGLISH, { values, doubt })).toMatchObject({ step: 'doubt', chosen: CHOSEN });
   });
 });
 
-describe('what was sent', () => {
-  it('without some of its records is not said to be whole', () => {
+describe("afterSend", () => {
+  it("reports a partial import if records were skipped", () => {
     expect(
       afterSend(ENGLISH, CHOSEN, { ...planned, leftOut: 2 }, { kind: 'accepted', id: 'P1' }),
     ).toMatchObject({
@@ -76,22 +76,22 @@ describe('what was sent', () => {
     });
   });
 
-  it('and accepted is done', () => {
+  it("finishes if the command is accepted", () => {
     const done = { step: 'done', words: 'Imported: 1 printer added.' };
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'accepted', id: 'P1' })).toMatchObject(done);
-    // After a reload nobody knows how many.
+    // The counts are not available after a reload.
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'accepted', id: 'P1' })).toMatchObject({
       words: 'Everything was imported.',
     });
   });
 
-  it('and may be done is asked again', () => {
+  it("offers a retry if the outcome is unknown", () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unknown' })).toMatchObject({
       ...{ step: 'doubt', words: expect.stringMatching(/nothing will be imported twice/) as string },
     });
   });
 
-  it('and was not done stays to be sent, with why', () => {
+  it("returns to the preview with the reason if the command fails", () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unavailable' })).toMatchObject({
       ...{ step: 'looked', planned, said: expect.stringMatching(/^Nothing was imported/) as string },
     });

@@ -1,4 +1,4 @@
-/** How bringing a file in goes on: what is shown now, and what comes of what happens. Pure. */
+/** The import dialog's state machine, as pure functions. */
 import { FILE_KINDS, type FileKind, type Planned } from '../../shared/contract/files.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -9,14 +9,13 @@ import type { Looked } from '../store/files.ts';
 import { notLookedWords } from '../view/file-words.ts';
 import { doneWords, notBroughtIn } from '../view/import-words.ts';
 
-/** A file that was chosen. */
 export type Chosen = Readonly<{
   name: string;
-  /** Null: it was chosen in a window that is gone, and is fetched from there, or lost. */
+  /** Null if it was selected in an earlier window and has not been restored from storage. */
   file: File | null;
-  /** As what it is to be taken; null: as what it is recognised as. */
+  /** The kind to import it as. Null means auto-detect. */
   kind: FileKind | null;
-  /** It was chosen in a window that is gone: what is in it is as it was then. */
+  /** Restored from an earlier window, so the content may be out of date. */
   kept?: true;
 }>;
 
@@ -25,17 +24,17 @@ export type Step =
   | Readonly<{ step: 'looking'; chosen: Chosen }>
   | Readonly<{ step: 'looked'; chosen: Chosen; planned: Planned; said: string | null }>
   | Readonly<{ step: 'sending'; chosen: Chosen; planned: Planned | null }>
-  /** It may have been done: the same key for the same commands tells. */
+  /** The outcome is unknown. Retrying with the same key resolves it. */
   | Readonly<{ step: 'doubt'; chosen: Chosen; words: string }>
-  /** `partly`: records of it were left out. */
+  /** `partly`: some records were skipped. */
   | Readonly<{ step: 'done'; chosen: Chosen; words: string; partly?: true }>;
 
 export const CHOOSE: Step = { step: 'choose', said: null, chosen: null };
 
-/** What is kept of it as a draft; the file itself is kept beside that (`store/kept-file.ts`). */
+/** The draft values for a selected file. Its content is stored separately. */
 export const draftOf = ({ name, kind }: Chosen): DraftValues => ({ name, ...(kind !== null && { kind }) });
 
-/** Where it goes on in a page that was loaded anew: what was chosen once is fetched again. */
+/** Returns the step to resume at after a reload. */
 export function afterLoad(words: Words, draft: Draft | null): Step {
   const name = draft?.values['name'];
   if (name === undefined) return CHOOSE;
@@ -44,24 +43,27 @@ export function afterLoad(words: Words, draft: Draft | null): Step {
   return draft?.doubt ? afterSend(words, chosen, null, { kind: 'unknown' }) : { step: 'looking', chosen };
 }
 
-/** The file is gone with the window that had it. @param said what became of it, if that is not known */
+/**
+ * Returns the step for a file that could not be restored.
+ * @param message warning to show if an earlier import is unconfirmed
+ */
 export function afterLoss(words: Words, { name }: Chosen, said: string | null): Step {
   return { step: 'choose', said: said ?? words.t('imports.chooseAgain', { file: name }), chosen: null };
 }
 
-/** The one command that does all of it, or nothing. */
+/** Wraps the plan in one atomic batch. */
 export function commandOf({ commands }: Planned): CommandInput {
   return { type: 'batch', commands };
 }
 
-/** @param said why it is looked at again, if it is */
+/** @param message the reason for previewing the file again, if any */
 export function afterLook(words: Words, chosen: Chosen, looked: Looked, said: string | null = null): Step {
   return looked.ok
     ? { step: 'looked', chosen, planned: looked.planned, said }
     : { step: 'choose', said: notLookedWords(words, looked.why), chosen };
 }
 
-/** @param planned what was sent, unless the page was loaded anew since */
+/** @param planned the submitted plan, or null after a reload */
 export function afterSend(words: Words, chosen: Chosen, planned: Planned | null, outcome: Outcome): Step {
   switch (outcome.kind) {
     case 'accepted':
@@ -80,11 +82,14 @@ export function afterSend(words: Words, chosen: Chosen, planned: Planned | null,
   }
 }
 
-/** Whether the file is to be looked at again once this is in. @param planned what was sent, where that is known */
+/**
+ * Whether more of the file may remain to be imported.
+ * @param planned the submitted plan, if known
+ */
 export const goesOn = ({ kind }: Chosen, planned: Planned | null): boolean =>
   planned === null ? kind === 'everything' : planned.left !== undefined;
 
-/** Whether it can be sent as it is. */
+/** Whether the step has a plan that can be submitted. */
 export function isReady(step: Step): step is Extract<Step, { step: 'looked' }> {
   return step.step === 'looked' && step.planned.commands.length > 0;
 }

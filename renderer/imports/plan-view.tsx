@@ -9,11 +9,11 @@ import { noteWords, placeWords, planWords, rowsOf, wholeOf } from '../view/impor
 type PlanViewProps = Readonly<{
   planned: Planned;
   enabled: boolean;
-  /** Somebody knows better what it is. */
+  /** Called when the user overrides the detected file kind. */
   onKind: (kind: FileKind) => void;
 }>;
 
-/** What bringing a file in would do: in one sentence, then record by record, or everything that is wrong with it. */
+/** Import preview: a summary followed by the changes per record, or by the errors. */
 export function PlanView({ planned, enabled, onKind }: PlanViewProps) {
   const words = useWords();
   const { t } = words;
@@ -88,7 +88,7 @@ function Notes({ title, notes, more, wrong = false }: NotesProps) {
       </h3>
       <ul className="plan-list" tabIndex={0} aria-labelledby={id}>
         {notes.map((note, n) => (
-          // The same may be wrong twice.
+          // Messages are not unique.
           <li key={`${n} ${note.message}`}>
             {placeWords(words, note) !== '' && <span className="plan-place">{placeWords(words, note)}</span>}
             <span>{noteWords(words, note)}</span>

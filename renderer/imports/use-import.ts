@@ -26,30 +26,30 @@ import {
 
 export type Import = Readonly<{
   step: Step;
-  /** Looks at a file. */
+  /** Previews a file. */
   choose: (file: File) => void;
-  /** Looks at it again, as another kind. */
+  /** Previews the file again as another kind. */
   takeAs: (kind: FileKind) => void;
-  /** Brings it in, or asks what became of that. */
+  /** Submits the import, or retries an unconfirmed one. */
   send: () => void;
   close: () => void;
 }>;
 
 /**
- * Bringing in a file, from choosing it to what became of it. The file is kept until the dialog is closed, and what is sent
- * with its key: after a crash it is looked at again, or asked what became of it. It is done once, or not at all.
+ * Drives an import from file selection to outcome. The file, command and idempotency key are persisted until
+ * the dialog closes, so an import resumes after a crash and is applied at most once.
  */
 export function useImport(): Import {
   const files = useFiles();
   const commander = useCommander();
   const [{ dialog, draft, draftId }] = useState(() => useDesk.getState());
   const doubt = useRef<Doubt | null>(draft?.doubt ?? null);
-  /** It may be in already, and it is too late to ask. */
+  /** The import may have been applied, and it is too late to check. */
   const lost = useRef(draft?.lost === true);
   const words = useWords();
   const [step, setStep] = useState<Step>(() => afterLoad(words, draft));
   const connected = useReplica(({ connection }) => connection === 'connected');
-  /** Of several looks only the last counts. */
+  /** Used to discard the results of superseded previews. */
   const looks = useRef(0);
 
   const look = async (chosen: Chosen, why: string | null = null) => {
@@ -64,7 +64,7 @@ export function useImport(): Import {
   };
 
   const goOn = useEffectEvent((file: File | null) => {
-    // Another one was chosen meanwhile.
+    // Another file has been selected in the meantime.
     if (looks.current > 0 || step.chosen === null || step.chosen.file !== null) return;
     const chosen = { ...step.chosen, file, kept: true } as const;
     if (step.step !== 'looking') setStep({ ...step, chosen });
@@ -73,7 +73,7 @@ export function useImport(): Import {
   });
   useEffect(() => {
     let isOver = false;
-    // What is in it is asked of the workstation.
+    // The preview needs a connection to the workstation.
     if (draftId !== null && connected)
       void keptFile(draftId).then((file) => {
         if (!isOver) goOn(file);
@@ -112,7 +112,7 @@ export function useImport(): Import {
     }
     const next = afterSend(words, chosen, planned, outcome);
     setStep(next);
-    // Somebody else was quicker, or the window that had looked at it is gone: what is to be done now is another thing.
+    // The plan is stale (a concurrent change) or was lost in a reload, so compute a new one.
     if ((next.step === 'looked' && outcome.kind === 'refused') || next.step === 'choose')
       await look({ ...chosen, kind: planned?.kind ?? chosen.kind }, next.said);
   };
@@ -131,7 +131,7 @@ export function useImport(): Import {
       if (step.step === 'doubt' && doubt.current !== null) void send(step.chosen, null, doubt.current);
       else if (isReady(step)) {
         const { chosen, planned } = step;
-        // Kept with the draft: after a crash it tells that this was only a part.
+        // Saved in the draft so that, after a crash, we know that more parts remain.
         const kind = planned.left === undefined ? chosen.kind : planned.kind;
         void send({ ...chosen, kind }, planned, { key: newKey(), command: commandOf(planned) });
       }

@@ -1,4 +1,4 @@
-/** Who did what: filtered, opened where much was done with one click, and from there to the printer that it was done to. */
+/** The Activity screen: filters, grouped entries and links to records. */
 import { describe, expect, it } from 'vitest';
 import { startJourney } from '../testing/journey.ts';
 import { button, dialogOf, fill, gone, goTo, openByMenu, says, submit, toastsOf } from '../testing/pages.ts';
@@ -14,11 +14,11 @@ const journey = startJourney(
 const spools = (count: number) =>
   `Material,Colour,Total,Remaining,Lot\n${Array.from({ length: count }, (_, n) => `PLA,Red,1000,900,L${n}\n`).join('')}`;
 
-describe('the activity screen', () => {
-  it('tells an import as one line, which opens to every entry', async () => {
+describe("Activity screen", () => {
+  it("groups an import into one expandable row", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
-    // There is none yet, so that it is the screen itself that offers it.
+    // With no filament yet, the empty state has the Import button.
     await button(page.getByRole('main'), 'Import…').click();
     const dialog = dialogOf(page, 'Import');
     await dialog
@@ -35,7 +35,7 @@ describe('the activity screen', () => {
     await says(line, /added spool S-0001/, /added spool S-0012/);
   });
 
-  it('takes all of it back with one click', async () => {
+  it("undoes the whole group with one click", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries / }).filter({ hasText: 'added 12 spools' });
@@ -46,17 +46,17 @@ describe('the activity screen', () => {
     await says(page.getByRole('main'), 'All filament is retired');
   });
 
-  it('lets through what was done in some time, by somebody, about something', async () => {
+  it("filters by type and time", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Activity');
     await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Printers' });
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
     await says(page.getByRole('main'), /edited printer MK4S-1: note none → By the door/);
-    // What is let through is drawn a moment after it was chosen.
+    // The filtered list renders asynchronously.
     await gone(page.getByText('added 12 spools at once'));
   });
 
-  it('tells who changed who belongs to the shop, too', async () => {
+  it("lists membership changes", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Shop');
     const name = 'Workstation 3';
@@ -72,7 +72,7 @@ describe('the activity screen', () => {
     );
   });
 
-  it('leads to the printer that something was done to', async () => {
+  it("links to the affected printer", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Activity');
     await page.getByRole('link', { name: 'MK4S-1', exact: true }).first().click();

@@ -40,7 +40,7 @@ const journey = startJourney([
   },
 ]);
 
-/** A few of each kind: the rules themselves are tried out exhaustively beside the schemas. */
+/** A few cases of each kind. The schema unit tests cover the rules exhaustively. */
 const empty = ['', /must not be empty/] as const;
 const control = ['a\u0007b', /must not contain control characters/] as const;
 const backwards = ['a\u202eb', /must not contain control characters/] as const;
@@ -89,7 +89,7 @@ type Bad = readonly (readonly [value: string, why: string | RegExp])[];
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
   submit: string;
-  /** What makes it right but for the field under test. */
+  /** Valid values for the fields not under test. */
   good: Readonly<Record<string, string>>;
   bad: Readonly<Record<string, Bad>>;
 }>;
@@ -231,14 +231,14 @@ const FORMS: Readonly<Record<string, Form>> = {
   },
 };
 
-/** By Enter where that sends a form, which not all fields do. */
+/** Submits with Enter, or with the button for fields where Enter does not submit. */
 async function send(dialog: Locator, label: string, submit: string): Promise<void> {
   if (['Filament', 'Material', 'Printer', 'Spool'].includes(label)) await button(dialog, submit).click();
   else await fieldOf(dialog, label).press('Enter');
 }
 
 describe.each(Object.entries(FORMS))('%s', (_title, form) => {
-  it('refuses bad input at its field, keeps it, and sends nothing', async () => {
+  it("shows errors on invalid fields, keeps the input and sends nothing", async () => {
     const { shop, consoles } = journey();
     const before = await recordsOf(shop, 1);
     const page = await consoles.open(1);
@@ -260,7 +260,7 @@ describe.each(Object.entries(FORMS))('%s', (_title, form) => {
   });
 });
 
-it('a name that looks like code is shown as what it is: text', async () => {
+it("renders markup in names as plain text", async () => {
   const { consoles } = journey();
   const page = await consoles.open(2);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');

@@ -1,4 +1,4 @@
-/** What the Shop screen draws of a workstation's metrics. */
+/** The metrics charts on the Shop screen. */
 import { expect, it } from 'vitest';
 import { fillShop } from '../../electron/demo-fill.ts';
 import { startBrowserJourney } from '../testing/journey.ts';
@@ -6,7 +6,7 @@ import { goTo } from '../testing/pages.ts';
 
 const journey = startBrowserJourney([]);
 
-/** Opens the details of that workstation; what is returned finds a metric there by its name. */
+/** Opens a workstation's details and returns a function that locates a metric by name. */
 async function metricsOf(workstation: number) {
   const page = await journey().consoles.open(workstation);
   await goTo(page, 'Shop');
@@ -15,7 +15,7 @@ async function metricsOf(workstation: number) {
   return (name: string) => charts.locator('dl > div').filter({ hasText: name });
 }
 
-it('the Shop screen draws changes a second, times and memory of the last minutes', async () => {
+it("charts recent throughput, latency and memory", async () => {
   const { shop } = journey();
   const metric = await metricsOf(1);
   const chartOf = (name: string) => metric(name).getByRole('img');
@@ -34,7 +34,7 @@ it('the Shop screen draws changes a second, times and memory of the last minutes
   expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);
 });
 
-it('a chart tells where its axes begin and end, and what its line is', async () => {
+it("labels the axes and the series", async () => {
   const metric = await metricsOf(1);
   expect(await metric('Pending').locator('.chart span').allTextContents()).toEqual([
     '10',
@@ -45,7 +45,7 @@ it('a chart tells where its axes begin and end, and what its line is', async () 
   ]);
 });
 
-it('the figures of a workstation that has fallen silent are gone within seconds', async () => {
+it("clears the values within seconds after the workstation stops responding", async () => {
   const figure = (await metricsOf(3))('Memory').getByRole('definition').first();
   await expect.poll(() => figure.textContent()).toMatch(/\d MB/);
   await journey().shop.kill(3);

@@ -1,4 +1,4 @@
-/** A clock that is set back by an hour while somebody works: what is shown stays calm, and nothing is lost. */
+/** Setting the system clock back an hour must not corrupt the display or lose input. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { TICK_MS } from '../store/now.ts';
@@ -35,10 +35,10 @@ const journey = startJourney(
   { workstations: 1 },
 );
 
-/** What a page says where a time went wrong. */
+/** Text that indicates a broken time calculation. */
 const NONSENSE = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;
 
-/** Sets the page's clock, as if its computer's had been; timers go on as they do. */
+/** Offsets the page's clock without affecting timers. */
 async function setClock(page: Page, byMs: number): Promise<void> {
   await page.evaluate((ms) => {
     const real = Date;
@@ -54,7 +54,7 @@ async function setClock(page: Page, byMs: number): Promise<void> {
   }, byMs);
 }
 
-/** Has the page look at the clock twice a second; how often it does by itself stands in `store/now.test.ts`. */
+/** Shortens the page's clock tick to 500 ms. */
 async function hurry(page: Page): Promise<void> {
   await page.addInitScript((tick) => {
     const every = window.setInterval.bind(window);
@@ -63,20 +63,20 @@ async function hurry(page: Page): Promise<void> {
   await page.reload();
 }
 
-it('a clock that is set back an hour while the page is open changes nothing but what time it is', async () => {
+it("keeps working when the clock is set back an hour", async () => {
   const page = await journey().consoles.open(1);
   await hurry(page);
   const card = printerOf(page, 'MK4S-1');
   await says(card, /% \(estimated\)/);
 
-  // Half an hour into the print, by the clock; then an hour back, in front of its start.
+  // Jump half an hour into the print, then back to before it started.
   await setClock(page, HOUR_MS / 2);
   await says(card, /2[45]% \(estimated\)/);
   await setClock(page, -HOUR_MS / 2);
   await says(card, /\b0% \(estimated\)/);
   expect(await page.locator('body').innerText()).not.toMatch(NONSENSE);
 
-  // What is done now is told, can be taken back for as long as ever, and stands on top of what was done before.
+  // A new action still shows a toast, can be undone and sorts first in the activity list.
   await button(printerOf(page, 'XL-1'), 'More actions for XL-1').click();
   await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
   const done = toastsOf(page).getByRole('listitem');
@@ -93,12 +93,12 @@ it('a clock that is set back an hour while the page is open changes nothing but 
   }
 });
 
-it('what was typed before the clock was set back is there afterwards, when the page is loaded anew', async () => {
+it("restores a draft saved before the clock was set back", async () => {
   const page = await journey().consoles.open(1);
   await setClock(page, HOUR_MS);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, { Manufacturer: 'Creality', Model: 'K1', Note: 'from the future' });
-  // As long as the page is new its clock is right: an hour behind what it was when that was typed.
+  // The new page has the real clock, an hour behind the draft's timestamp.
   const again = await journey().consoles.reopen(1, page);
   const kept = again.getByRole('dialog', { name: 'Add printer', exact: true });
   await kept.waitFor();

@@ -1,4 +1,4 @@
-/** A window that is closed in the middle of a change, in which no form is open: a button was pressed, and nothing more. */
+/** Closing the window while a button's command (no form involved) is in flight. */
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { PATIENCE_MS } from '../testing/consoles.ts';
@@ -24,15 +24,15 @@ const chooseInMenu = async (page: Page, item: string) => {
   await button(printerOf(page, 'MK4S-1'), 'More actions for MK4S-1').click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 };
-/** The keys of what buttons have sent and nobody has answered yet: what a further window would tell of. */
+/** Storage keys of the unconfirmed commands that the next window would report. */
 const unanswered = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('printraft.act.')));
 const told = (page: Page) => page.locator('.notice').filter({ hasText: 'before this change was confirmed' });
 
-it('says when it is opened again that something was not confirmed, and brings it to its end once', async () => {
+it("reports an unconfirmed change on reopening and applies it once", async () => {
   const { shop, consoles } = journey();
   const page = await consoles.open(NUMBER);
-  // Held up, not dead: whoever leads cannot have it confirmed.
+  // Pause the other nodes so the command cannot commit.
   for (const number of others) shop.signal(number, 'SIGSTOP');
   await chooseInMenu(page, 'Start maintenance');
   await says(printerOf(page, 'MK4S-1'), 'Saving…');
@@ -45,14 +45,14 @@ it('says when it is opened again that something was not confirmed, and brings it
   await gone(told(again));
   await says(printerOf(again, 'MK4S-1'), /maintenance/i);
 
-  // It was answered: a further window has nothing to say of it.
+  // Once confirmed, it is not reported again.
   await vi.waitFor(async () => expect(await unanswered(again)).toEqual([]), PATIENCE_MS);
   const third = await closeAndOpen(journey(), NUMBER, again);
   await says(printerOf(third, 'MK4S-1'), /maintenance/i);
   expect(await unanswered(third)).toEqual([]);
 });
 
-it('says nothing of what was confirmed while it was open', async () => {
+it("does not report a change confirmed before the window closed", async () => {
   const { consoles } = journey();
   const page = await consoles.open(NUMBER);
   await chooseInMenu(page, 'End maintenance');

@@ -38,8 +38,8 @@ async function openPalette(page: Page) {
   return palette;
 }
 
-describe('the palette, by keyboard alone', () => {
-  it('leads to a record past everything that its screen does not let through', async () => {
+describe("command palette", () => {
+  it("reveals a record hidden by the screen's filters", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     await button(page, 'All spools').click();
@@ -54,12 +54,12 @@ describe('the palette, by keyboard alone', () => {
     await button(page, 'By filament').click();
   });
 
-  it('finds a printer by a word of its note, and goes to its page', async () => {
+  it("finds a printer by its note and opens its page", async () => {
     const page = await journey().consoles.open(1);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('window');
-    // It is there first, and selected a moment later: Enter between the two would go to nothing.
+    // The option is selected shortly after it appears; Enter does nothing until then.
     await palette.getByRole('option', { name: 'XL-1', selected: true }).waitFor();
     await page.keyboard.press('Enter');
     await gone(palette);
@@ -67,7 +67,7 @@ describe('the palette, by keyboard alone', () => {
     await untilTagFocused(page, 'H1');
   });
 
-  it('begins a new job, and is shut by Esc without a trace', async () => {
+  it("opens the new job form, and closes on Esc", async () => {
     const page = await journey().consoles.open(2);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
@@ -76,7 +76,7 @@ describe('the palette, by keyboard alone', () => {
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'New job');
     await dialog.waitFor();
-    // Over a dialog there is none.
+    // The palette does not open over a dialog.
     await page.keyboard.press('Control+k');
     expect(await palette.count()).toBe(0);
     await page.keyboard.press('Escape');
@@ -88,8 +88,8 @@ describe('the palette, by keyboard alone', () => {
   });
 });
 
-describe('single keys', () => {
-  it('go to screens and begin things, but not while something is typed, nor once they are switched off', async () => {
+describe("single-key shortcuts", () => {
+  it("navigate and open dialogs, except while typing or when disabled", async () => {
     const page = await journey().consoles.open(1);
     await printerOf(page, 'XL-1').waitFor();
     await page.keyboard.press('g');
@@ -121,7 +121,7 @@ describe('single keys', () => {
   });
 });
 
-describe('what was just done', () => {
+describe("undo", () => {
   async function weigh(page: Page, grams: string) {
     await page.keyboard.press('w');
     const palette = dialogOf(page, 'Weigh which spool?');
@@ -131,13 +131,13 @@ describe('what was just done', () => {
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'Weigh spool S-TEAL');
     await dialog.waitFor();
-    // What is on record is there to be compared, and typed over.
+    // The current weight is preselected, so typing replaces it.
     await page.keyboard.type(grams);
     await submit(dialog, 'Save weight');
     await says(spoolOf(page, 'S-TEAL'), new RegExp(`${grams} g of 1000 g`));
   }
 
-  it('is told, with a button that takes it back and that the keyboard reaches', async () => {
+  it("shows a toast with a keyboard-accessible Undo button", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '78');
@@ -152,18 +152,18 @@ describe('what was just done', () => {
     await button(toasts, 'Undo').press('Enter');
     await says(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
     await says(toasts, /You undid/);
-    // Nothing is left to be taken back, and what was just told says so no more.
+    // Nothing is left to undo, so no toast offers it.
     await expect.poll(() => button(toasts, 'Undo').count()).toBe(0);
     await page.keyboard.press('Control+z');
     await says(toasts, 'Nothing to undo in this window.');
   });
 
-  it('is taken back by Ctrl+Z, the last first, where no field has the focus', async () => {
+  it("Ctrl+Z undoes the latest change first, unless a field has the focus", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '700');
     await weigh(page, '600');
-    // From now on there is something to take back; what tells so goes away by itself.
+    // The toast shows that the change can now be undone.
     await says(toastsOf(page), /600 g/);
     const search = page.getByRole('searchbox', { name: 'Search filament' });
     await search.fill('teal');
@@ -177,7 +177,7 @@ describe('what was just done', () => {
     await says(spoolOf(page, 'S-TEAL'), /800 g of 1000 g/);
   });
 
-  it('is what Ctrl+Z takes back at once, and not the change before it, which is told already', async () => {
+  it("Ctrl+Z undoes the latest change even before its toast appears", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     await weigh(page, '500');
@@ -186,7 +186,7 @@ describe('what was just done', () => {
     const printer = printerOf(page, 'XL-1');
     await button(printer, 'More actions for XL-1').click();
     await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
-    // It is done, and perhaps not told yet.
+    // The change is applied, but its toast may not be showing yet.
     await says(printer, 'Maintenance');
     await page.keyboard.press('Control+z');
     await says(toastsOf(page), /undid/);
@@ -196,10 +196,10 @@ describe('what was just done', () => {
   });
 });
 
-describe('an outage', () => {
+describe("outage banner", () => {
   afterEach(() => journey().shop.startAll());
 
-  it('is a notice that says who is waited for and what to do there, and leads on', async () => {
+  it("names the missing workstations, gives advice and links to Shop", async () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(1);
     await printerOf(page, 'XL-1').waitFor();
@@ -212,7 +212,7 @@ describe('an outage', () => {
     );
     await notice.getByRole('link', { name: 'Open Shop' }).click();
     await page.getByRole('heading', { level: 1, name: 'Shop' }).waitFor();
-    // Nobody is led to where they are.
+    // The link is hidden on the screen it points to.
     expect(await notice.getByRole('link').count()).toBe(0);
     await shop.startAll();
     await gone(notice);

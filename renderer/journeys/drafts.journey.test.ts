@@ -1,4 +1,4 @@
-/** What is typed in a form, through whatever may happen before it is sent. */
+/** Form input must survive any failure before it is submitted. */
 import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import type { OpenDialog } from '../store/desk.ts';
@@ -42,7 +42,7 @@ const journey = startJourney([
 
 type Fields = Readonly<Record<string, string>>;
 
-/** By the name of the field: what nobody would find there by chance. */
+/** Distinctive values, by field name. */
 const TYPED: Fields = {
   ...{
     maker: 'Creality',
@@ -66,17 +66,17 @@ const TYPED: Fields = {
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
   title: string;
-  /** The workstation on which it is opened, where that matters. */
+  /** The workstation to open the form on, if it matters. */
   at?: number;
-  /** What makes it refused, as it is sent: by the shop where it can be. */
+  /** Values that make the submission fail, by a shop refusal if possible. */
   refused: Fields;
-  /** What it says then; null: nothing that could be typed there is refused. */
+  /** The expected error, or null if no input is refused. */
   why: RegExp | null;
 }>;
 
 const screen = async (page: Page, name: ScreenName) => {
   await goTo(page, name);
-  // The browser knows which of its views was looked at last.
+  // The browser remembers the last view.
   if (name === 'Filament') await button(page, 'By filament').click();
   return page;
 };
@@ -90,7 +90,7 @@ const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'F
 const workstation = async (page: Page, name: string) =>
   (await screen(page, 'Shop')).getByRole('article', { name: `Workstation ${name}`, exact: true });
 
-/** What is done with two spools at once, chosen in the list of all. */
+/** Selects two spools in the list and opens a bulk action. */
 async function withTwoSpools(page: Page, action: string, title: string): Promise<Locator> {
   await screen(page, 'Filament');
   await button(page, 'All spools').click();
@@ -99,12 +99,12 @@ async function withTwoSpools(page: Page, action: string, title: string): Promise
   return openByButton(page.getByRole('region', { name: 'Selected spools', exact: true }), action, title);
 }
 
-/** Nothing is typed where something is only confirmed, or brought in from a file. */
+/** Confirmations and the import dialog have no text input. */
 type Untyped = 'import' | `${string}.retire` | 'member.remove' | 'shop.leave';
-/** A page, and of a workstation that this shop does not have: first-run.journey.test.ts. */
+/** The onboarding page, which the first-run tests cover. */
 type OfNewcomers = 'shop.enter';
 
-/** Every form with fields: the compiler asks for those that the product gets. */
+/** The type requires an entry for every form with fields. */
 const FORMS: {
   [F in Exclude<OpenDialog['form'], Untyped | OfNewcomers>]: Form;
 } & Readonly<Record<string, Form>> = {
@@ -260,12 +260,12 @@ const FORMS: {
         'Replace…',
         'Replace Workstation 1',
       ),
-    // Whoever it is, it would be done.
+    // Any selection would be accepted.
     ...{ refused: {}, why: null },
   },
 };
 
-/** All that its fields hold, by their names; boxes by their labels. */
+/** Returns all field values by name; checkboxes by label. */
 const heldBy = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
   dialog.evaluate((element) => {
     const fields = [...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select')];
@@ -278,7 +278,7 @@ const heldBy = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
     );
   });
 
-/** Fills every field that there is, those that others bring up included. */
+/** Fills every field, including those revealed by other fields. */
 async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   const closed = dialog.locator('details:not([open]) > summary');
   if ((await closed.count()) > 0) await closed.click();
@@ -293,7 +293,7 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
     const value = refused[name] ?? TYPED[name];
     const field = dialog.locator(`[name=${name}]`);
     const isList = (await field.evaluate((element) => element.tagName)) === 'SELECT';
-    // Ids of workstations are drawn by lot.
+    // Workstation ids are random.
     if (isList && name === 'by')
       await field.selectOption((await field.locator('option').nth(1).getAttribute('value')) ?? '');
     else if (value === undefined) throw new Error(`nothing to type into ${name}`);
@@ -302,7 +302,7 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   }
 }
 
-/** The dialog as it is found after something happened, once it is there with what was typed. */
+/** Waits for the dialog to show the given values, and returns it. */
 async function isAsItWas(
   page: Page,
   title: string,
@@ -326,7 +326,7 @@ afterEach(async () => {
 
 describe('every form', () => {
   it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
-    '%s: a refusal, a crash and a closed window leave its fields as they were',
+    "%s keeps its input through a refusal, a crash and a closed window",
     async (_kind, { open, title, refused, why }, number) => {
       const first = await journey().consoles.open(number);
       const filled = await open(first);
@@ -343,7 +343,7 @@ describe('every form', () => {
       const opened = await closeAndOpen(journey(), number, crashed);
       const dialog = await isAsItWas(opened, title, held);
 
-      // Closing it is what forgets it, as cancelling does.
+      // Closing the dialog discards the draft, like Cancel.
       await button(dialog, 'Close').first().click();
       await gone(dialog);
       await opened.reload();
@@ -353,10 +353,10 @@ describe('every form', () => {
   );
 });
 
-describe('the leader is killed', () => {
-  // What it does to a form is one and the same for all: one of each screen tells.
+describe("leader failure", () => {
+  // All forms behave alike here, so one per screen is enough.
   it.each(['printer.create', 'filament.edit', 'job.create'] as const)(
-    'while %s is filled: its fields are as they were',
+    "%s keeps its input",
     async (kind) => {
       const { shop, consoles } = journey();
       const leader = await shop.untilLed();
@@ -371,8 +371,8 @@ describe('the leader is killed', () => {
   );
 });
 
-describe.runIf(isApp)('the app itself is killed', () => {
-  it('a moment after something was typed: the fields are as they were', async () => {
+describe.runIf(isApp)("killing the app", () => {
+  it("keeps input typed just before", async () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(1);
     const dialog = await FORMS['job.create'].open(page);
@@ -382,7 +382,7 @@ describe.runIf(isApp)('the app itself is killed', () => {
     await expect.poll(() => isKept('half-')).toBe(true);
     await file.pressSequentially('typed.gcode');
     const held = await heldBy(dialog);
-    // Chromium itself would take five seconds.
+    // Chromium would take five seconds to flush on its own.
     await expect.poll(() => isKept('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
     await shop.restart(1, 'SIGKILL');
     await isAsItWas(await consoles.reopen(1, page), 'New job', held);
@@ -390,7 +390,7 @@ describe.runIf(isApp)('the app itself is killed', () => {
 });
 
 describe.skipIf(isApp)('two tabs', () => {
-  it('have a draft each; what a closed one left is offered where the same form is opened', async () => {
+  it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
     const { consoles } = journey();
     const one = await consoles.open(1);
     const other = await consoles.open(1);

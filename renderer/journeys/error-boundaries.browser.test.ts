@@ -1,4 +1,4 @@
-/** What cannot be drawn. Needs a hand between page and workstation, which the window of an app does not give. */
+/** Render errors. Browser only, because the tests must intercept the WebSocket. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { startBrowserJourney } from '../testing/journey.ts';
@@ -14,7 +14,7 @@ const heading = (page: Page, name: string) => page.getByRole('heading', { level:
 const goTo = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name }).click();
 
-/** Loads the page anew, with printers that lack their slots until the result is called. */
+/** Reloads the page with malformed printer records. Returns a function that stops corrupting them. */
 async function spoil(page: Page): Promise<() => void> {
   let isSpoilt = true;
   await page.routeWebSocket(/console$/, (socket) => {
@@ -28,13 +28,13 @@ async function spoil(page: Page): Promise<() => void> {
   };
 }
 
-/** The cause is on the page's console, too. */
+/** Asserts that the error was logged to the console. */
 function expectLogged(): void {
   expect(journey().consoles.takeFaults().join()).toContain('console error');
 }
 
-describe('what cannot be drawn', () => {
-  it('says so in the place of its screen, and leaves the other screens', async () => {
+describe("error boundaries", () => {
+  it("replace only the failing screen", async () => {
     const page = await journey().consoles.open(1);
     const mend = await spoil(page);
     await says(page.getByRole('main').getByRole('alert'), BROKEN);
@@ -48,7 +48,7 @@ describe('what cannot be drawn', () => {
     expectLogged();
   });
 
-  it('says so on the whole page where that is the wall', async () => {
+  it("replace the whole page for the wall display", async () => {
     const page = await journey().consoles.open(1);
     await page.getByRole('link', { name: 'Wall display' }).click();
     await spoil(page);
@@ -58,7 +58,7 @@ describe('what cannot be drawn', () => {
     expectLogged();
   });
 
-  it('can be closed where it is a form, which a reload would open again', async () => {
+  it("let the user close a failing dialog that a reload would reopen", async () => {
     const page = await journey().consoles.open(1);
     await page.getByRole('button', { name: 'Add printer' }).click();
     await page.evaluate(() => {

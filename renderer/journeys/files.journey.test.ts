@@ -1,4 +1,4 @@
-/** Files in and out on the screens: looked at before anything is done, and then all of it or nothing. */
+/** Import and export through the UI. Imports are previewed, then applied atomically. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
@@ -45,8 +45,8 @@ const give = (dialog: Locator, name: string, content: string | Buffer) =>
     .getByLabel('File', { exact: true })
     .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
 
-describe('a table', () => {
-  it('is recognised, shown, brought in by one click, and seen at another workstation', async () => {
+describe("CSV import", () => {
+  it("detects, previews, imports and replicates a file", async () => {
     const { consoles } = journey();
     const page = await consoles.open(1);
     const dialog = await openImport(page);
@@ -63,26 +63,26 @@ describe('a table', () => {
     await printerOf(await consoles.open(2), 'V-24').waitFor();
   });
 
-  it('with anything wrong in it does nothing, and says what and where', async () => {
+  it("imports nothing from an invalid file and locates the error", async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page, 'Filament');
     await give(dialog, 'filament.csv', 'ID,Material,Colour,Hex\nF-A,PLA,Red,#ff0000\nF-B,PLA,Blue,#GGG\n');
     await says(dialog, /1 error found/, /Line 3, Hex/);
     expect(await button(dialog, 'Import all').count()).toBe(0);
-    // Mended, it is chosen again.
+    // Select the corrected file.
     await give(dialog, 'filament.csv', 'ID,Material,Colour,Hex\nF-A,PLA,Red,#ff0000\nF-B,PLA,Blue,#0000ff\n');
     await says(dialog, /2 filaments will be added\./);
     await button(dialog, 'Import all').click();
     await says(dialog, /2 filaments added/);
     await button(dialog, 'Done').click();
     await filamentOf(page, 'F-B').waitFor();
-    // All of it is taken back as one, too.
+    // The import is also undone as a whole.
     await says(toastsOf(page), 'You added 2 filaments at once');
     await page.keyboard.press('Control+z');
     await Promise.all([gone(filamentOf(page, 'F-A')), gone(filamentOf(page, 'F-B'))]);
   });
 
-  it('that could be several things is what somebody says that it is', async () => {
+  it("lets the user choose the type of an ambiguous file", async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page);
     await give(dialog, 'notes.csv', 'ID,Note\nMK4S-1,Said so\n');
@@ -94,7 +94,7 @@ describe('a table', () => {
   });
 });
 
-describe('what cannot be brought in', () => {
+describe("unsupported files", () => {
   it.each([
     ['an empty file', 'empty.csv', '', /The file is empty/],
     ['a picture', 'photo.png', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1]), /not a text file/],
@@ -103,7 +103,7 @@ describe('what cannot be brought in', () => {
     ['half a file', 'half.json', '{"spools":[{', /damaged/],
     ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /the limit is 4 MB/],
     ['too many rows', 'rows.csv', `Maker,Model\n${'Prusa,MK4S\n'.repeat(1_001)}`, /parts of 1000 rows/],
-  ])('is told for %s', async (_what, name, content, why) => {
+  ])("shows an error for %s", async (_what, name, content, why) => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page);
     await give(dialog, name, content);
@@ -112,8 +112,8 @@ describe('what cannot be brought in', () => {
   });
 });
 
-describe('another program’s file', () => {
-  it('of Spoolman comes in', async () => {
+describe("third-party formats", () => {
+  it("imports a Spoolman export", async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page, 'Filament');
     const vendor = { id: 1, name: 'Prusament' };
@@ -127,7 +127,7 @@ describe('another program’s file', () => {
     await says(spoolOf(page, 'S-SM-7'), /800 g/);
   });
 
-  it('of the old system comes in', async () => {
+  it("imports a legacy state file", async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openImport(page);
     const state = { printers: { OLD: { company: 'Anet', model: 'A8' } }, filaments: {}, print_jobs: {} };
@@ -138,10 +138,10 @@ describe('another program’s file', () => {
   });
 });
 
-/** The names of those that the page has put into its database (`store/kept-file.ts`), which it does beside all else. */
+/** Names of the files in IndexedDB, which the page writes in the background. */
 const filesKept = (page: Page) =>
   page.evaluate(async () => {
-    // To open it would make it, without its store.
+    // Opening a missing database would create it without its object store.
     if (!(await indexedDB.databases()).some(({ name }) => name === 'printraft')) return [];
     const opening = indexedDB.open('printraft');
     await new Promise((resolve) => (opening.onsuccess = resolve));
@@ -151,7 +151,7 @@ const filesKept = (page: Page) =>
     return reading.result.map(({ name }) => name);
   });
 
-it('a file that was chosen is still there after a crash and in the next window, until its dialog is closed', async () => {
+it("keeps the selected file across a crash and a new window until the dialog is closed", async () => {
   const { consoles } = journey();
   const page = await consoles.open(3);
   const dialog = await openImport(page);
@@ -170,13 +170,13 @@ it('a file that was chosen is still there after a crash and in the next window, 
   await button(fresh, 'Cancel').click();
 });
 
-it('an import that is killed in the middle is done once or not at all, and can be asked again', async () => {
+it("applies an interrupted import exactly once when retried", async () => {
   const { shop, consoles } = journey();
   const page = await consoles.open(3);
   const dialog = await openImport(page);
   await give(dialog, 'many.csv', `Maker,Model\n${'Bambu Lab,X1C\n'.repeat(300)}`);
   await says(dialog, /300 printers will be added\./);
-  // Two of three: whatever becomes of it, it cannot be confirmed before one of them is back.
+  // With two of three nodes down, the import cannot commit.
   await Promise.all([shop.kill(1), shop.kill(2)]);
   await button(dialog, 'Import all').click();
   await says(dialog, /Nothing was imported|could not be confirmed/);
@@ -193,17 +193,17 @@ it('an import that is killed in the middle is done once or not at all, and can b
     .toMatch(/was imported\.|Imported: 300 printers added/);
   await button(dialog, 'Done').click();
   await says(page.getByRole('main'), /Bambu Lab X1C/);
-  // Longer than the screen draws at once.
+  // The screen does not render all 300 at once, so check the export.
   const csv = await (await fetch(`${shop.url(3)}/api/v2/export/printers`)).text();
   expect(csv.match(/,Bambu Lab,X1C,/g)).toHaveLength(300);
-  // More than is read at a time, and yet one line that takes all of it back.
+  // The entries span several pages but still form one row.
   await goTo(page, 'Activity');
   await says(page.getByRole('main'), /added 300 printers at once/);
 });
 
-// The app asks its user where to: electron/desktop/save-as.desktop.test.ts.
+// The desktop app shows a save dialog, which has its own test.
 it.runIf(inject('world') === 'browser')(
-  'records go out as files, and come in again as they are',
+  "exports records that re-import without changes",
   async () => {
     const page = await journey().consoles.open(3);
     const saved = async (press: () => Promise<void>) => {
@@ -231,7 +231,7 @@ it.runIf(inject('world') === 'browser')(
   },
 );
 
-it('an export of everything comes in, part by part, however long its history is', async () => {
+it("imports a full export in parts, regardless of history size", async () => {
   const spools = Array.from({ length: 1_100 }, (_, n) => ({
     ...{ type: 'spool.create' as const, id: `Kept-${n}`, totalMg: 1_000_000, remainingMg: 1_000 + n },
     filament: { id: 'Kept' },

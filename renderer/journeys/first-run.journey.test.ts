@@ -1,4 +1,4 @@
-/** A computer that has just got PrintRaft: how little it takes to a shop that can be worked in, and what gets in the way. */
+/** First run: from a fresh install to a working shop. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { countEffort } from '../testing/effort.ts';
@@ -15,7 +15,7 @@ import { button, dialogOf, goTo, printerOf, says } from '../testing/pages.ts';
 
 const { consoles, newcomer, member, closeAndOpen } = startNewcomers();
 
-it('a new shop is one name and one click, and nobody asks who adds its first printer', async () => {
+it("creates a shop with one field and one click, and adds a printer without an operator prompt", async () => {
   const page = await newcomer();
   await says(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
   await button(page, 'Create shop').click();
@@ -30,7 +30,7 @@ it('a new shop is one name and one click, and nobody asks who adds its first pri
   await addFirstPrinter(page);
 });
 
-it('what is typed on the first page is there after a crash and in a new window, but for what lets somebody in', async () => {
+it("keeps onboarding input, except the invitation, across a crash and a new window", async () => {
   const typed = {
     'Workstation name': 'Cellar-PC',
     'Shop name': 'Southside 🧵',
@@ -56,8 +56,8 @@ it('what is typed on the first page is there after a crash and in a new window, 
   await expect.poll(left).toEqual([]);
 });
 
-describe('an invitation', () => {
-  it('that is none is told in a sentence, and stays in its field', async () => {
+describe("invitation field", () => {
+  it("shows an error for invalid text and keeps the input", async () => {
     const page = await newcomer();
     const field = invitationField(page);
     for (const rubbish of [
@@ -77,7 +77,7 @@ describe('an invitation', () => {
     expect(await field.inputValue()).toBe('PR1-ABCDE-FGH');
   });
 
-  it('as it comes in a mail, with lines and quotes around it, lets in', async () => {
+  it("accepts an invitation quoted and wrapped in an email", async () => {
     const [office, fresh] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
     const quoted = (text.match(/.{1,40}/g) ?? []).map((line) => `> ${line}`).join('\n');
@@ -86,7 +86,7 @@ describe('an invitation', () => {
   });
 });
 
-it('a new shop is tried with sample records, which are taken away again', async () => {
+it("adds and removes sample data", async () => {
   const page = await member();
   await says(
     page.getByRole('main'),

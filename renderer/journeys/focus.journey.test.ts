@@ -1,4 +1,4 @@
-/** Whoever goes by keyboard keeps their place, whatever becomes of what has the focus. */
+/** Keyboard users keep their position when the focused element disappears. */
 import type { Locator } from 'playwright-core';
 import { describe, it } from 'vitest';
 import { startJourney } from '../testing/journey.ts';
@@ -23,28 +23,27 @@ const journey = startJourney([
   ...['J-1', 'J-2'].map(job),
 ]);
 
-/** Presses Enter on it. */
 async function enter(it: Locator): Promise<void> {
   await it.focus();
   await it.page().keyboard.press('Enter');
 }
 
-describe('the focus', () => {
-  it('goes along with a job that leaves the queue', async () => {
+describe("focus", () => {
+  it("follows a job that leaves the queue", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Jobs');
     const row = jobOf(page, 'J-1');
     await enter(button(row, 'Start'));
     await says(row, 'Printing');
     await hasFocus(row);
-    // On a busy machine the queue is worked out a moment later.
+    // On a busy machine the queue is recomputed slightly later.
     await gone(button(row, 'Start'));
-    // The next key goes on there.
+    // Tabbing continues from the row.
     await page.keyboard.press('Tab');
     await hasFocus(button(row, 'Finish'));
   });
 
-  it('stays with a printer whose button has done its work', async () => {
+  it("stays on the printer card when its button disappears", async () => {
     const page = await journey().consoles.open(2);
     const card = printerOf(page, 'MK4S-1');
     await enter(button(card, 'Finish'));
@@ -52,7 +51,7 @@ describe('the focus', () => {
     await hasFocus(card);
   });
 
-  it('goes on to the next row when another workstation takes one away', async () => {
+  it("moves to the next row when another workstation removes the focused one", async () => {
     const { consoles } = journey();
     const page = await consoles.open(1);
     const there = await consoles.open(2);

@@ -1,6 +1,6 @@
 /**
- * A workstation that holds what a shop has done in years, on a slow machine: what is done there is
- * on record in the end, once, whatever happens to the window meanwhile, and nothing of before is lost.
+ * A slow workstation with years of data: a change is recorded exactly once despite a crash, and no existing
+ * data is lost.
  */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -24,10 +24,10 @@ import {
   valuesOf,
 } from '../testing/pages.ts';
 
-/** The one that is slow; the records are looked at where they are not. */
+/** The throttled workstation. */
 const SLOW = 1;
 const OTHERS = [2, 3] as const;
-/** How much slower its pages are, and for how long its program gets no processor after each time that it has one. */
+/** CPU throttling rate of its pages, then the run and pause intervals of its process. */
 const SLOWER = 6;
 const [AWAKE_MS, ASLEEP_MS] = [20, 40];
 
@@ -40,7 +40,7 @@ async function layHistory(shop: ShopProcesses): Promise<void> {
 
 const journey = startJourney([], { prepare: layHistory });
 
-/** A table of that workstation as it exports it: the rows by their ids. */
+/** Returns a workstation's CSV export as rows by id. */
 async function table(number: number, sheet: string): Promise<ReadonlyMap<string, string>> {
   const response = await fetch(`${journey().shop.url(number)}/api/v2/export/${sheet}`);
   expect(response.status).toBe(200);
@@ -50,14 +50,14 @@ async function table(number: number, sheet: string): Promise<ReadonlyMap<string,
   return byId;
 }
 
-/** Slows down what is shown; whoever shows it is starved apart. */
+/** Throttles the renderer. The main process is throttled separately. */
 async function slow(page: Page): Promise<Page> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
   return page;
 }
 
-it('has once what was being saved as its program was killed, and all of before', async () => {
+it("saves an in-flight job exactly once after a kill and keeps all existing jobs", async () => {
   const { shop, consoles } = journey();
   const before = await table(OTHERS[0], 'jobs');
   expect(before.size).toBeGreaterThan(100_000);
@@ -68,10 +68,10 @@ it('has once what was being saved as its program was killed, and all of before',
   const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(form, order);
 
-  // Held up, not dead: nobody can have it confirmed.
+  // Pause the other nodes so the command cannot commit.
   for (const number of OTHERS) shop.signal(number, 'SIGSTOP');
   await sendButton(form).click();
-  // What was sent, and not only what was typed.
+  // Wait until the command is persisted, not just the field values.
   await expect.poll(() => isKeptOnDisk(shop.directory(SLOW), '"type":"job.create"')).toBe(true);
   await shop.kill(SLOW);
   for (const number of OTHERS) shop.signal(number, 'SIGCONT');
@@ -83,7 +83,7 @@ it('has once what was being saved as its program was killed, and all of before',
   await gone(again);
   feed();
 
-  // As after a power cut: what counts is on the disks.
+  // Simulate a power cut: committed entries must be on disk.
   await shop.killAll();
   await shop.startAll();
   await shop.untilLed();

@@ -1,11 +1,11 @@
-/** Jobs that are long over are found among all of them. */
+/** Searching archived jobs. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { RECENT_JOBS } from '../../shared/domain/filing.ts';
 import { startJourney } from '../testing/journey.ts';
 import { button, goTo, jobOf, says } from '../testing/pages.ts';
 
-/** As many as went into the archive. */
+/** Number of archived jobs. */
 const OLDER = 30;
 
 const journey = startJourney(
@@ -19,7 +19,7 @@ const journey = startJourney(
     },
     { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
     { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' },
-    // The first one says of no printer that it is for it, and was printed on this one.
+    // J-1 has no assigned printer but was printed on XL-1.
     {
       type: 'job.create',
       id: 'J-1',
@@ -50,7 +50,7 @@ async function jobs(): Promise<Page> {
   return page;
 }
 
-it('a job that no screen has any more is found as it is typed, by all that it is known by', async () => {
+it("finds an archived job by customer, file, printer or note", async () => {
   const page = await jobs();
   await button(page, 'Show older').waitFor();
   expect(await jobOf(page, 'J-1').count()).toBe(0);
@@ -71,7 +71,7 @@ it('a job that no screen has any more is found as it is typed, by all that it is
   await says(older(page), `No matches in ${OLDER} older jobs.`);
 });
 
-it('the board finds it too, and what it has no column for', async () => {
+it("finds archived and cancelled jobs from the board", async () => {
   const page = await jobs();
   await button(page, 'Board').click();
   await page.getByRole('region', { name: 'Done today' }).waitFor();
@@ -90,14 +90,14 @@ it('the board finds it too, and what it has no column for', async () => {
   await button(page, 'Show older').waitFor();
 });
 
-it('what is found can be printed again', async () => {
+it("prints an archived job again", async () => {
   const page = await jobs();
   await search(page).fill('for grace');
   await button(jobOf(page, 'J-5'), 'Print again').click();
   await page.getByRole('table', { name: 'Queued jobs' }).waitFor();
 });
 
-it('jobs are found by state and by day', async () => {
+it("filters jobs by status and date", async () => {
   const page = await jobs();
   const day = async (which: 'from' | 'to', at: Date) => {
     const pad = (n: number) => String(n).padStart(2, '0');

@@ -1,4 +1,4 @@
-/** A computer gets into a shop, and out of it, by what two people click. */
+/** Joining and leaving a shop through the UI. */
 import { describe, expect, it } from 'vitest';
 import type { Page } from 'playwright-core';
 import { countEffort } from '../testing/effort.ts';
@@ -23,8 +23,8 @@ async function choose(page: Page, name: string, action: string): Promise<void> {
   await page.getByRole('menuitem', { name: action }).click();
 }
 
-describe('a workstation without a shop', () => {
-  it('gets in by the same six digits on both screens: one address and two clicks, with one at the shop', async () => {
+describe("joining", () => {
+  it("pairs by six-digit code with one address, two clicks and one approval", async () => {
     const [office, fresh] = await startBoth();
     const efforts = await Promise.all([fresh, office].map(countEffort));
     await askAt(fresh, office);
@@ -43,7 +43,7 @@ describe('a workstation without a shop', () => {
     await says(workstation(office, 'CNC-PC'), /Up to date/i);
   });
 
-  it('is told where nobody lets it in, and keeps every other way', async () => {
+  it("returns to the other options after being declined", async () => {
     const [office, fresh] = await startBoth();
     await askAt(fresh, office);
     await button(requestAt(office), 'Decline').click();
@@ -53,7 +53,7 @@ describe('a workstation without a shop', () => {
     await button(fresh, 'Create shop').waitFor();
   });
 
-  it('gets in by an invitation, for as long as that is not withdrawn', async () => {
+  it("accepts an invitation unless it was revoked", async () => {
     const [office, fresh] = await startBoth();
     const first = await invite(office, 'For Ben');
     const second = await invite(office, 'For Ann');
@@ -70,8 +70,8 @@ describe('a workstation without a shop', () => {
   });
 });
 
-describe('what was done about who belongs', () => {
-  it('is taken back with one click, or with Ctrl+Z; who was let in is removed only when asked', async () => {
+describe("membership changes", () => {
+  it("are undone by button or Ctrl+Z, with confirmation before removing a workstation", async () => {
     const [office, fresh] = await startBoth();
     await askAt(fresh, office);
     await button(fresh, 'Codes match').click();
@@ -107,12 +107,12 @@ describe('what was done about who belongs', () => {
   });
 });
 
-describe('a workstation of the shop', () => {
-  it('is renamed, is said to be always on, is removed, and starts over', async () => {
+describe("a member", () => {
+  it("can be renamed, marked always on, removed and reset", async () => {
     const [office, fresh] = await startBoth();
     await joinWith(fresh, await invite(office));
     await isMember(fresh);
-    // Who does not see it is told, and how far it was behind is no mere picture.
+    // The join is announced to screen readers, and the lag chart has a text alternative.
     await office.getByText('CNC-PC has joined the shop.').waitFor();
     await workstation(office, 'CNC-PC')
       .getByRole('img', { name: /^(Up to date for|At most .* in|No contact in) the last minute/ })

@@ -1,4 +1,4 @@
-/** A tablet on the LAN: what a real browser does with the address that `printraft devices add` prints. */
+/** A tablet on the LAN: opens the URL from `printraft devices add` in a real browser. */
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ let served: ServedLan;
 let tablet: BrowserContext;
 let page: Page;
 let origin: string;
-/** What the page asked for, and what it complained of. */
+/** Requested URLs and page errors. */
 let asked: string[];
 let complaints: string[];
 
@@ -25,7 +25,7 @@ afterAll(() => browser.close());
 beforeEach(async () => {
   served = await serveLan({ consoleDirectory: `${DIST}/renderer`, build: 'another' });
   origin = `https://${served.own}`;
-  // Whoever holds the tablet has compared the fingerprint.
+  // Assume that the user has verified the certificate fingerprint.
   tablet = await browser.newContext({ ignoreHTTPSErrors: true });
   page = await tablet.newPage();
   asked = [];
@@ -47,8 +47,8 @@ const refused = () => page.getByRole('heading', { name: 'This device does not ha
 const addPrinter = (id: string) =>
   served.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' });
 
-describe('the address with the token', () => {
-  it('opens the console, which follows the shop; the token stays neither in the address nor in reach of script', async () => {
+describe("token URL", () => {
+  it("opens the live UI and hides the token from the URL and from scripts", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
     await console().waitFor();
@@ -58,7 +58,7 @@ describe('the address with the token', () => {
     expect(
       await page.evaluate(() => document.cookie + JSON.stringify(Object.entries(localStorage))),
     ).not.toContain(token);
-    // Going back finds no token either.
+    // The token is not in the history either.
     await page.goBack().catch(() => null);
     expect(page.url()).not.toContain(token);
     expect(asked.filter((url) => url.split('#')[0]?.includes(token))).toEqual([]);
@@ -68,7 +68,7 @@ describe('the address with the token', () => {
     await again.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
 
-  it('opened where a device is let in already makes the browser the new one', async () => {
+  it("replaces the browser's existing device session", async () => {
     const first = await served.devices.add('Old');
     await page.goto(`${origin}/#token=${first.token}`);
     await console().waitFor();
@@ -83,8 +83,8 @@ describe('the address with the token', () => {
   });
 });
 
-describe('without one', () => {
-  it('a page says what to do, takes a pasted token, and says what is wrong with another', async () => {
+describe("without a valid token", () => {
+  it("shows instructions, rejects a bad token and accepts a pasted one", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(origin);
     await refused().waitFor();
@@ -97,7 +97,7 @@ describe('without one', () => {
     await console().waitFor();
   });
 
-  it('any more, the console is cut off at once', async () => {
+  it("disconnects a removed device immediately", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
     await console().waitFor();
@@ -109,16 +109,16 @@ describe('without one', () => {
   });
 });
 
-describe('a page of somebody else in the same browser', () => {
+describe("a cross-site page", () => {
   let site: StrangeSite;
-  // Another site than 127.0.0.1, which another port of it would not be.
+  // Another port on 127.0.0.1 would still be same-site.
   const elsewhere = () => `http://localhost:${site.port}`;
   beforeAll(async () => {
     site = await serveStrangeSite();
   });
   afterAll(() => site.close());
 
-  it('reads nothing, changes nothing and opens no socket, though the browser has the cookie', async () => {
+  it("cannot read, write or open a socket despite the cookie", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
     await console().waitFor();
@@ -146,7 +146,7 @@ describe('a page of somebody else in the same browser', () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it('may link to the console, which opens for who is let in', async () => {
+  it("can link to the UI on an authorised device", async () => {
     const { token } = await served.devices.add('Tablet');
     await page.goto(`${origin}/#token=${token}`);
     await console().waitFor();

@@ -24,7 +24,7 @@ const journey = startJourney(
   { workstations: 1 },
 );
 
-/** More than fit into the window and the margin around it. */
+/** More rows than fit in the viewport plus overscan. */
 const MAX_ROWS = 70;
 
 const rowsOf = (table: Locator) => table.locator('tbody').getByRole('row');

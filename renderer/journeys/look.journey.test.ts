@@ -9,7 +9,7 @@ const journey = startJourney(
   { workstations: 1 },
 );
 
-/** How light the page is, 0 to 255, and its text. */
+/** Luminance of the background and the text, from 0 to 255. */
 async function lightness(page: Page): Promise<{ page: number; text: number }> {
   return page.evaluate(() => {
     const shades = getComputedStyle(document.body);
@@ -36,15 +36,15 @@ async function choose(page: Page, theme: string): Promise<void> {
   await page.getByRole('menuitemradio', { name: theme, exact: true }).click();
 }
 
-describe('light and dark', () => {
-  it('are as the system has them, and follow it, until somebody chooses', async () => {
+describe("theme", () => {
+  it("follows the system by default", async () => {
     const page = await journey().consoles.open(1, { colorScheme: 'light' });
     expect(await isLight(page)).toBe(true);
     await page.emulateMedia({ colorScheme: 'dark' });
     expect(await isLight(page)).toBe(false);
   });
 
-  it('are what was chosen, whatever the system has, also after a reload', async () => {
+  it("keeps an explicit choice across system changes and reloads", async () => {
     const page = await journey().consoles.open(1, { colorScheme: 'light' });
     await choose(page, 'Dark');
     expect(await isLight(page)).toBe(false);
@@ -58,7 +58,7 @@ describe('light and dark', () => {
     expect(await isLight(page)).toBe(false);
   });
 
-  it('show every screen without anything to complain of', async () => {
+  it("renders every screen without errors in both themes", async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
       const page = await journey().consoles.open(1, { colorScheme });
       for (const screen of ['Filament', 'Jobs', 'Activity', 'Shop', 'Printers'] as const) {
@@ -69,8 +69,8 @@ describe('light and dark', () => {
   });
 });
 
-describe('by keyboard alone', () => {
-  it('a printer is added, and the focus comes back to where it was', async () => {
+describe("keyboard navigation", () => {
+  it("adds a printer and restores the focus", async () => {
     const page = await journey().consoles.open(1);
     await tabTo(page, 'Add printer');
     await page.keyboard.press('Enter');
@@ -88,7 +88,7 @@ describe('by keyboard alone', () => {
     await untilFocused(page, 'Add printer');
   });
 
-  it('a menu is opened, a form reached, and left again with Esc', async () => {
+  it("opens a form from a menu and closes it with Esc", async () => {
     const page = await journey().consoles.open(1);
     await tabTo(page, 'More actions for MK4S-1');
     await page.keyboard.press('Enter');

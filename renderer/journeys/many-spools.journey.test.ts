@@ -39,10 +39,10 @@ const boxOf = (page: Page, id: string) => page.getByRole('checkbox', { name: `Se
 const bar = (page: Page) => page.getByRole('region', { name: 'Selected spools', exact: true });
 const head = (page: Page, name: string) => list(page).getByRole('columnheader', { name, exact: true });
 
-/** The ids of the rows, from the top. */
+/** Row ids in display order. */
 const idsIn = (page: Page) => list(page).locator('tbody th').allInnerTexts();
 
-/** The list follows its heads a moment later, and they say so together with it. */
+/** Sorting is deferred; `aria-sort` updates together with the rows. */
 const sortedBy = (page: Page, name: string, way: 'ascending' | 'descending') =>
   expect.poll(() => head(page, name).getAttribute('aria-sort')).toBe(way);
 
@@ -54,21 +54,21 @@ async function openList(number: number): Promise<Page> {
   return page;
 }
 
-/** The app's window keeps what was searched for and selected. */
+/** The desktop window keeps its search and selection between tests. */
 async function inTheBeginning(page: Page): Promise<void> {
   await page.getByRole('searchbox', { name: 'Search filament' }).fill('');
   const clear = button(page, 'Clear selection');
   if ((await clear.count()) > 0) await clear.click();
 }
 
-describe('the list of all spools', () => {
+describe("spool list", () => {
   let page: Page;
   beforeEach(async () => {
     page = await openList(1);
     await inTheBeginning(page);
   });
 
-  it('is sorted by the head of a column, by keyboard, and says so', async () => {
+  it("sorts by column from the keyboard and sets aria-sort", async () => {
     const id = head(page, 'ID').getByRole('button');
     await id.focus();
     await page.keyboard.press('Enter');
@@ -81,7 +81,7 @@ describe('the list of all spools', () => {
     await expect.poll(() => idsIn(page)).toEqual(['S-4', 'S-2', 'S-3', 'S-10', 'S-1']);
   });
 
-  it('is sorted the other way by a second click that comes before the list has followed the first', async () => {
+  it("reverses the order on a second click before the first has rendered", async () => {
     await head(page, 'ID')
       .getByRole('button')
       .evaluate((sort: HTMLElement) => {
@@ -91,7 +91,7 @@ describe('the list of all spools', () => {
     await sortedBy(page, 'ID', 'descending');
   });
 
-  it('is cut down by a search and by filters, and says how to get back where nothing is left', async () => {
+  it("filters and searches, and offers a reset if nothing matches", async () => {
     const search = page.getByRole('searchbox', { name: 'Search filament' });
     await search.fill('azure');
     await expect.poll(() => idsIn(page)).toHaveLength(3);
@@ -103,15 +103,15 @@ describe('the list of all spools', () => {
     expect(await search.inputValue()).toBe('');
   });
 
-  it('is the view that somebody finds again', async () => {
+  it("remains the active view after a reload", async () => {
     await page.reload();
     await goTo(page, 'Filament');
     await list(page).waitFor();
   });
 });
 
-describe('many spools at once', () => {
-  it('three are selected by keyboard and moved, and another workstation shows them there', async () => {
+describe("bulk actions", () => {
+  it("moves spools selected by keyboard and replicates the change", async () => {
     const page = await openList(1);
     const there = await openList(2);
     await inTheBeginning(page);
@@ -132,7 +132,7 @@ describe('many spools at once', () => {
     for (const id of ['S-1', 'S-2', 'S-3']) await says(spoolOf(there, id), 'Shelf C7');
     expect(await spoolOf(there, 'S-4').innerText()).not.toContain('Shelf C7');
     await says(bar(page), '3 selected');
-    // What was done with one click is taken back with one.
+    // One click undoes the whole bulk action.
     await button(toastOf(page, 'You moved 3 spools at once'), 'Undo').click();
     await says(spoolOf(there, 'S-1'), 'Shelf A1');
     for (const id of ['S-1', 'S-2', 'S-3'])
@@ -140,7 +140,7 @@ describe('many spools at once', () => {
     await says(toastsOf(page), 'You undid 3 changes');
   });
 
-  it('all or none: one that cannot be retired is named, and the selection stays', async () => {
+  it("refuses the whole batch, names the blocking spool and keeps the selection", async () => {
     const page = await openList(1);
     await inTheBeginning(page);
     await page.getByRole('checkbox', { name: 'Select all shown' }).focus();
@@ -162,7 +162,7 @@ describe('many spools at once', () => {
     await expect.poll(() => idsIn(page)).toHaveLength(5);
   });
 
-  it('a range is selected with Shift, and edited as one', async () => {
+  it("edits a range selected with Shift", async () => {
     const page = await openList(1);
     await inTheBeginning(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('azure');
@@ -183,7 +183,7 @@ describe('many spools at once', () => {
     await says(toastsOf(page), 'You undid 3 changes');
   });
 
-  it('say that they are being saved for as long as that takes', async () => {
+  it("shows a saving indicator on the affected rows", async () => {
     const page = await openList(1);
     await inTheBeginning(page);
     await boxOf(page, 'S-1').check();
@@ -205,7 +205,7 @@ describe('many spools at once', () => {
     expect(await spoolOf(page, 'S-1').locator('.saving').count()).toBe(0);
   });
 
-  it('are weighed one after the other with Enter, and a weight that is no weight stays to be mended', async () => {
+  it("weighs spools one by one and keeps invalid input for correction", async () => {
     const page = await openList(1);
     await inTheBeginning(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('black');
@@ -226,7 +226,7 @@ describe('many spools at once', () => {
     await field.fill('412,5');
     await page.keyboard.press('Enter');
     await says(dialog, second, '2 of 2', `${first}: 412.5 g left.`);
-    // The words are there first, and then the focus.
+    // The focus moves shortly after the text appears.
     await hasFocus(field);
     await page.keyboard.type('88');
     await page.keyboard.press('Enter');

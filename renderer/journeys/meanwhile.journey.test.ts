@@ -1,4 +1,4 @@
-/** A form sends what its user saw and meant, whatever others do while it is open. */
+/** Forms must submit what the user saw and intended, despite concurrent changes. */
 import type { Locator } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { fillShop } from '../../electron/demo-fill.ts';
@@ -24,7 +24,7 @@ const spool = (id: string): CommandInput => ({
   ...{ type: 'spool.create', id, filament: { id: 'F-1' } },
   ...{ totalMg: 1_000_000, remainingMg: 900_000 },
 });
-/** A job with a printer and a spool of its own. */
+/** Creates a job with its own printer and spool. */
 const job = (name: string, more: Readonly<{ estimateSeconds?: number }> = {}): readonly CommandInput[] => [
   printer(`P-${name}`),
   spool(`S-${name}`),
@@ -65,8 +65,8 @@ async function recordOf(path: string): Promise<unknown> {
   return (await fetch(`${journey().shop.url(1)}/api/v2/${path}`)).json();
 }
 
-describe('while a form is open', () => {
-  it('a job that is to be cancelled is started: it asks what the print took', async () => {
+describe("concurrent changes", () => {
+  it("the cancel form asks for filament usage if the job starts", async () => {
     const row = jobOf(await screen('Jobs'), 'J-cancel');
     const dialog = await openByButton(row, 'Cancel job', 'Cancel job J-cancel?');
     await elsewhere(start('cancel'));
@@ -76,7 +76,7 @@ describe('while a form is open', () => {
     expect(await recordOf('spools/S-cancel')).toMatchObject({ remainingMg: 893_000 });
   });
 
-  it('another copy of it is started: what is being typed goes on, and the new print has its proposal', async () => {
+  it("the cancel form adds a field for a new print without interrupting typing", async () => {
     const copy = (name: string): CommandInput => ({
       ...{ type: 'job.start', id: 'J-two', printer: `P-${name}`, spool: `S-${name}` },
       ...{ cleared: true, anyway: true },
@@ -95,14 +95,14 @@ describe('while a form is open', () => {
     expect(await recordOf('spools/S-two')).toMatchObject({ remainingMg: 900_000 });
   });
 
-  it('a print takes from the spool that is weighed: it says so at the weight', async () => {
+  it("the weigh form warns if a print changes the remaining weight", async () => {
     const row = spoolOf(await screen('Filament'), 'S-weigh');
     const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
     await elsewhere({ type: 'job.finish', id: 'J-weigh' });
     await says(dialog, 'Someone else just changed this to: 850');
   });
 
-  it('the job that is edited ends: what it no longer takes is refused, not dropped', async () => {
+  it("an edit is refused, not dropped, if the job has ended", async () => {
     const dialog = await editJob('J-edit');
     await fill(dialog, { Copies: '5' });
     await elsewhere({ type: 'job.finish', id: 'J-edit' }, { type: 'job.edit', id: 'J-edit', note: 'theirs' });
@@ -112,7 +112,7 @@ describe('while a form is open', () => {
     expect(await fieldOf(dialog, 'Copies').inputValue()).toBe('5');
   });
 
-  it('the chosen printer and spool are retired: they stay chosen, and are refused', async () => {
+  it("a retired printer and spool stay selected and are refused", async () => {
     const dialog = await openByButton((await screen('Jobs')).getByRole('main'), 'New job', 'New job');
     await fill(dialog, { File: 'b.gcode', Printer: 'P-old', Spool: 'S-old', 'Filament needed (g)': '5' });
     await elsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
@@ -122,7 +122,7 @@ describe('while a form is open', () => {
     await refusedAt(dialog, 'Printer', /retired/);
   });
 
-  it('the chosen slot is filled: that is said, and the spool does not go to a shelf', async () => {
+  it("a move is refused if the selected slot is taken", async () => {
     const row = spoolOf(await screen('Filament'), 'S-mine');
     const dialog = await openByMenu(row, 'S-mine', 'Move…', 'Move spool S-mine');
     await dialog.getByRole('combobox').selectOption('P-slot/1');
@@ -133,8 +133,8 @@ describe('while a form is open', () => {
   });
 });
 
-describe('what is typed', () => {
-  it('as a date without its time is refused, not taken for none', async () => {
+describe("form input", () => {
+  it("rejects a date without a time instead of clearing it", async () => {
     const dialog = await editJob('J-wait');
     await fill(dialog, { Due: '' });
     await fieldOf(dialog, 'Due').pressSequentially('01012027');
@@ -142,14 +142,14 @@ describe('what is typed', () => {
     await refusedAt(dialog, 'Due', /must be a date and a time/);
   });
 
-  it('is saved for a job that takes less than a minute', async () => {
+  it("preserves a print time of under a minute", async () => {
     const dialog = await editJob('J-short');
     await fill(dialog, { Note: 'quick' });
     await submit(dialog, 'Save');
     expect(await recordOf('jobs/J-short')).toMatchObject({ note: 'quick', estimateSeconds: 20 });
   });
 
-  it('cannot be changed while it is under way', async () => {
+  it("is locked while the command is in flight", async () => {
     const { shop } = journey();
     const dialog = await editJob('J-wait');
     await fill(dialog, { Note: 'sent' });

@@ -1,7 +1,6 @@
 /**
- * What only the page of a browser lets be tried of a first run. Which shops are seen is written into its socket; a link
- * arrives in its address, where the app is handed it by the system (electron/desktop/links.desktop.test.ts); and the
- * language is its own, not one of the app's settings.
+ * Onboarding cases that need a browser: discovered shops are injected into the WebSocket, deep links arrive
+ * in the URL, and the language is stored by the page rather than the desktop app.
  */
 import { describe, expect, it } from 'vitest';
 import type { Page } from 'playwright-core';
@@ -13,7 +12,7 @@ import { button, says } from '../testing/pages.ts';
 
 const { newcomer, member } = startNewcomers();
 
-/** This newcomer sees a shop at that place: on loopback nobody is looked for. */
+/** Fakes a discovered shop at that address, since discovery is off on loopback. */
 async function sees(page: Page, link: string): Promise<void> {
   const [host, port] = link.split(':');
   const address = { host, port: Number(port) };
@@ -36,7 +35,7 @@ async function sees(page: Page, link: string): Promise<void> {
   await page.reload();
 }
 
-it('a shop that is seen is joined with no name and two clicks, with one at the shop', async () => {
+it("joins a discovered shop with two clicks and one approval", async () => {
   const [office, fresh] = await Promise.all([member(), newcomer()]);
   await sees(fresh, office.link);
   const shops = fresh.getByRole('region', { name: 'Shops on this network' });
@@ -53,8 +52,8 @@ it('a shop that is seen is joined with no name and two clicks, with one at the s
   await addFirstPrinter(fresh);
 });
 
-describe('an invitation', () => {
-  it('that a link hands over is filled in, and used when somebody says so', async () => {
+describe("invitation link", () => {
+  it("prefills the invitation and waits for the user to submit it", async () => {
     const [office, fresh] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
     await fresh.evaluate(
@@ -70,7 +69,7 @@ describe('an invitation', () => {
     await isMember(fresh);
   });
 
-  it('that is there before anything is known of the shop is filled in as well', async () => {
+  it("prefills the invitation on initial page load", async () => {
     const [office, fresh] = await Promise.all([member(), newcomer()]);
     const text = await invite(office);
     await fresh.evaluate((handed) => history.replaceState(null, '', `#/join/${handed}`), text);
@@ -80,7 +79,7 @@ describe('an invitation', () => {
   });
 });
 
-it('a newcomer is told in German what is in the way, where its window speaks that', async () => {
+it("shows join errors in German", async () => {
   const fresh = await newcomer();
   await fresh.evaluate(() => localStorage.setItem('printraft.language', 'de'));
   await fresh.reload();
@@ -94,12 +93,12 @@ it('a newcomer is told in German what is in the way, where its window speaks tha
   await says(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
 });
 
-it('the first page speaks the language that somebody chooses there, and so does what follows', async () => {
+it("keeps the language chosen during onboarding", async () => {
   const page = await newcomer();
   await button(page, 'Language').click();
   await page.getByRole('menuitemradio', { name: 'Deutsch' }).click();
   await page.getByRole('heading', { level: 1, name: 'Einer Werkstatt beitreten' }).waitFor();
-  // What only the app knows of itself is not promised to a browser.
+  // The About dialog is desktop only.
   expect(await button(page, 'Über PrintRaft').count()).toBe(0);
   await page.getByLabel('Name der Werkstatt').fill('Halle');
   await page.keyboard.press('Enter');

@@ -28,7 +28,7 @@ const journey = startJourney([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
 ]);
 
-/** Smaller than a form with something to say is long. */
+/** Too short to fit a form with an error message. */
 const SMALL = { width: 390, height: 480 };
 const others = (number: number) => journey().shop.numbers.filter((each) => each !== number);
 
@@ -42,8 +42,8 @@ afterEach(async () => {
   await journey().shop.startAll();
 });
 
-describe('the leader is killed', () => {
-  it('while a form is filled: nothing of it is lost, and it is taken by those who go on', async () => {
+describe("leader failure", () => {
+  it("keeps a filled form and submits it to the new leader", async () => {
     const { shop } = journey();
     const leader = await shop.untilLed();
     const dialog = await fillPrinterForm(journey(), others(leader)[0]!, 'kept');
@@ -56,7 +56,7 @@ describe('the leader is killed', () => {
     expect(await countPrinters(shop, 'kept')).toEqual([1, 1, 1]);
   });
 
-  it('at the moment of sending: it is carried out once', async () => {
+  it("applies an in-flight command exactly once", async () => {
     const { shop } = journey();
     const leader = await shop.untilLed();
     const dialog = await fillPrinterForm(journey(), others(leader)[1]!, 'moment');
@@ -68,8 +68,8 @@ describe('the leader is killed', () => {
   });
 });
 
-describe('two of three are killed', () => {
-  it('the last one shows what it knows, says for whom it waits, keeps a form, and goes on when one is back', async () => {
+describe("quorum loss", () => {
+  it("shows records read-only, names the missing workstations, keeps form input and recovers", async () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(1);
     await Promise.all([shop.kill(2), shop.kill(3)]);
@@ -77,8 +77,8 @@ describe('two of three are killed', () => {
     await page.getByRole('link', { name: 'Shop health: Read-only' }).waitFor();
     await says(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
 
-    // A leader that has lost its majority does not know at once.
-    await until('nobody leads', async () => (await shop.leader()) === null);
+    // A leader takes a moment to notice that it has lost quorum.
+    await until('there is no leader', async () => (await shop.leader()) === null);
     await consoles.resize(page, SMALL);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, printerFields('majority'));
@@ -95,8 +95,8 @@ describe('two of three are killed', () => {
   });
 });
 
-describe('a page that is loaded anew', () => {
-  it('has the form as it was filled', async () => {
+describe("page reload", () => {
+  it("restores a filled form", async () => {
     const { shop } = journey();
     const dialog = await fillPrinterForm(journey(), 1, 'reloaded');
     const page = dialog.page();
@@ -108,11 +108,11 @@ describe('a page that is loaded anew', () => {
     expect(await countPrinters(shop, 'reloaded')).toEqual([1, 1, 1]);
   });
 
-  it('while its command is under way asks what became of it, and does not do it twice', async () => {
+  it("retries an in-flight command without applying it twice", async () => {
     const { shop } = journey();
     const dialog = await fillPrinterForm(journey(), 1, 'under way');
     const page = dialog.page();
-    // Held up, not dead: the command lies with them until they go on.
+    // Pause the other nodes so the command stays in flight.
     for (const number of others(1)) shop.signal(number, 'SIGSTOP');
     await button(dialog, 'Add printer').click();
     await expect.poll(() => sendButton(dialog).getAttribute('aria-busy')).toBe('true');

@@ -1,4 +1,4 @@
-/** A page outlives its workstation in a browser only: the app's window goes with it. */
+/** Browser only: a desktop window closes with its workstation. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startBrowserJourney } from '../testing/journey.ts';
 import { button, gone, noticeOf, printerOf, says, valuesOf } from '../testing/pages.ts';
@@ -21,8 +21,8 @@ afterEach(async () => {
   await journey().shop.startAll();
 });
 
-describe('the workstation of this very page is killed', () => {
-  it('the page says so, goes on showing records, and connects again by itself', async () => {
+describe("when the page's own workstation is killed", () => {
+  it("shows a banner, keeps the records and reconnects", async () => {
     const { shop, consoles } = journey();
     const page = await consoles.open(2);
     await shop.kill(2);
@@ -34,7 +34,7 @@ describe('the workstation of this very page is killed', () => {
     await page.getByRole('link', { name: 'Shop health: Healthy' }).waitFor();
   });
 
-  it('a form sent meanwhile stays as it is, waits for it, and is carried out once', async () => {
+  it("holds a submitted form and applies it once after reconnecting", async () => {
     const { shop } = journey();
     const dialog = await fillPrinterForm(journey(), 3, 'own workstation');
     await shop.kill(3);

@@ -45,8 +45,8 @@ const goToAddress = (page: Page, hash: string) =>
     location.hash = address;
   }, hash);
 
-describe('the page of a printer', () => {
-  it('is opened, read, acted on and left by keyboard alone', async () => {
+describe("printer page", () => {
+  it("is fully usable by keyboard", async () => {
     const page = await journey().consoles.open(1);
     await tabTo(page, 'MK4S-1');
     await page.keyboard.press('Enter');
@@ -68,7 +68,7 @@ describe('the page of a printer', () => {
     await untilFocused(page, 'MK4S-1');
   });
 
-  it('says where there is no such printer, and leads back', async () => {
+  it("shows a not-found message with a link back", async () => {
     const page = await journey().consoles.open(1);
     await goToAddress(page, '#/printers/NO-SUCH');
     await headingOf(page, 'Printer NO-SUCH not found').waitFor();
@@ -77,7 +77,7 @@ describe('the page of a printer', () => {
   });
 });
 
-it('what prints says how far it is, and that this is an estimate', async () => {
+it("shows print progress, labelled as an estimate", async () => {
   const page = await journey().consoles.open(1);
   const card = printerOf(page, 'XL-1');
   await says(card, /^\d+% \(estimated\) · ETA /m);
@@ -85,8 +85,8 @@ it('what prints says how far it is, and that this is an estimate', async () => {
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
 
-describe('printers in groups', () => {
-  it('are folded up, also after a reload, and let through by group and state', async () => {
+describe("printer groups", () => {
+  it("stay collapsed after a reload and filter by group and status", async () => {
     const page = await journey().consoles.open(1);
     const fold = page.getByRole('button', { name: /^Hall 1/ });
     await fold.click();
@@ -105,7 +105,7 @@ describe('printers in groups', () => {
   });
 });
 
-it('the wall is opened and left by keyboard, and shows what needs a hand first', async () => {
+it("opens and closes the wall display by keyboard", async () => {
   const page = await journey().consoles.open(1);
   await tabTo(page, 'Wall display');
   await page.keyboard.press('Enter');

@@ -1,4 +1,4 @@
-/** The queue put in order by hand, and looked at as a board. */
+/** Manual queue ordering and the board view. */
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
 import { startJourney } from '../testing/journey.ts';
@@ -46,7 +46,7 @@ async function ordered(page: Page, wanted: string): Promise<void> {
 }
 const handlesIn = (page: Page) => page.getByRole('main').getByRole('button', { name: /^Move J-/ });
 
-/** What a screen reader is told of the sorting. */
+/** Waits for a screen reader announcement about the move. */
 const told = (page: Page, what: string | RegExp) =>
   says(
     page
@@ -56,7 +56,7 @@ const told = (page: Page, what: string | RegExp) =>
     what,
   );
 
-/** Presses keys on a job's handle in one turn of the event loop: quicker than any hand on a busy machine. */
+/** Dispatches keys to a job's handle in a single tick, faster than any user could. */
 const pressed = (page: Page, id: string, codes: readonly string[]) =>
   handleOf(page, id).evaluate((handle, all) => {
     for (const code of all)
@@ -65,7 +65,7 @@ const pressed = (page: Page, id: string, codes: readonly string[]) =>
 
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
   const [start, end] = [await from.boundingBox(), await to.boundingBox()];
-  if (start === null || end === null) throw new Error('One of them is not in sight.');
+  if (start === null || end === null) throw new Error('The drag source or target is not visible.');
   const middle = (box: typeof start) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
   await page.mouse.move(middle(start).x, middle(start).y);
   await page.mouse.down();
@@ -77,11 +77,11 @@ async function choose(page: Page, id: string, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
-/** What is done by dragging is then done otherwise. */
+/** Keyboard-only runs use menus instead of dragging. */
 const byKeys = inject('hand') === 'keyboard';
 
-describe('the queue', () => {
-  it('is sorted with the keyboard alone, and says what comes of it', async () => {
+describe("queue", () => {
+  it("reorders by keyboard and announces each step", async () => {
     const page = await jobs(1);
     await ordered(page, 'HIGH A B C D HELD');
     await handleOf(page, 'J-C').focus();
@@ -91,12 +91,12 @@ describe('the queue', () => {
     await told(page, 'Position 3 of 6, before J-B.');
     await page.keyboard.press('Space');
     await ordered(page, 'HIGH A C B D HELD');
-    // Whoever moved it goes on from there.
+    // The handle keeps the focus.
     await expect
       .poll(() => handleOf(page, 'J-C').evaluate((each) => each === document.activeElement))
       .toBe(true);
 
-    // In front of a job of another priority it takes that one's.
+    // A job moved ahead of one with another priority takes that priority.
     await page.keyboard.press('Space');
     await told(page, 'Job J-C picked up, position 3 of 6.');
     await page.keyboard.press('ArrowUp');
@@ -107,7 +107,7 @@ describe('the queue', () => {
     await ordered(page, 'HIGH A C B D HELD');
   });
 
-  it('misses no key of a quick hand', async () => {
+  it("handles rapid key presses", async () => {
     const page = await jobs(1);
     await ordered(page, 'HIGH A C B D HELD');
     await pressed(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
@@ -118,7 +118,7 @@ describe('the queue', () => {
     await ordered(page, 'HIGH A C D B HELD');
   });
 
-  it.skipIf(byKeys)('is sorted with a mouse, on every workstation', async () => {
+  it.skipIf(byKeys)("reorders by mouse and replicates the order", async () => {
     const [page, elsewhere] = [await jobs(1), await jobs(2)];
     await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
     await says(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
@@ -132,7 +132,7 @@ describe('the queue', () => {
     await says(jobOf(page, 'J-A'), 'High');
   });
 
-  it.runIf(byKeys)('is sorted with menus, to the same order, on every workstation', async () => {
+  it.runIf(byKeys)("reorders by menu and replicates the order", async () => {
     const [page, elsewhere] = [await jobs(1), await jobs(2)];
     await choose(page, 'J-D', 'Move up');
     await ordered(page, 'HIGH A D C B HELD');
@@ -143,13 +143,13 @@ describe('the queue', () => {
     await says(jobOf(page, 'J-A'), 'High');
   });
 
-  it('is moved to its end by the menu', async () => {
+  it("moves a job to the bottom from its menu", async () => {
     const page = await jobs(3);
     await choose(page, 'J-D', 'Move to bottom');
     await ordered(page, 'A HIGH C B D HELD');
   });
 
-  it('is not sorted while only a part of it is shown, and says why', async () => {
+  it("disables reordering while filtered and explains why", async () => {
     const page = await jobs(1);
     await page.getByRole('searchbox', { name: 'Search jobs' }).fill('J-C');
     await expect.poll(() => handlesIn(page).count()).toBe(1);
@@ -159,8 +159,8 @@ describe('the queue', () => {
   });
 });
 
-describe('the board', () => {
-  it('has a column each for what waits, what prints and what is done, and is kept', async () => {
+describe("board", () => {
+  it("shows queued, printing and done columns and persists across reloads", async () => {
     const page = await jobs(1);
     await button(page, 'Board').click();
     const column = (name: string) => page.getByRole('region', { name, exact: true });
@@ -190,7 +190,7 @@ describe('the board', () => {
 });
 
 describe('a move that cannot be saved', () => {
-  it('goes back and says why', async () => {
+  it("is reverted with an error message", async () => {
     const page = await jobs(1);
     await ordered(page, 'A HIGH D B HELD');
     const { shop } = journey();

@@ -41,8 +41,8 @@ const journey = startJourney([
   },
 ]);
 
-describe('what is entered at one workstation', () => {
-  it('is seen at another one without a reload', async () => {
+describe("creating records", () => {
+  it("shows a new printer on another workstation without a reload", async () => {
     const { consoles } = journey();
     const [here, there] = await Promise.all([consoles.open(1), consoles.open(2)]);
     await printerOf(there, 'MK4S-1').waitFor();
@@ -53,7 +53,7 @@ describe('what is entered at one workstation', () => {
     await says(printerOf(there, 'Voron-24'), /Voron 2\.4 350/, /Enclosed/);
   });
 
-  it('is numbered by the shop where nobody chose an id', async () => {
+  it("generates an id if none is entered", async () => {
     const page = await journey().consoles.open(3);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
@@ -62,7 +62,7 @@ describe('what is entered at one workstation', () => {
     await page.getByRole('article', { name: /^Printer PR-\d{4}$/ }).waitFor();
   });
 
-  it('may be a filament, and a spool of it', async () => {
+  it("adds a filament and a spool of it", async () => {
     const page = await journey().consoles.open(2);
     await goTo(page, 'Filament');
     const filament = await openByButton(page, 'Add filament', 'Add filament');
@@ -89,7 +89,7 @@ describe('what is entered at one workstation', () => {
     await says(spoolOf(page, 'S-RED'), /80 g of 1000 g/, /Low/);
   });
 
-  it('may be a spool of a filament that is new to the shop', async () => {
+  it("adds a spool together with a new filament", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
@@ -101,8 +101,8 @@ describe('what is entered at one workstation', () => {
   });
 });
 
-describe('a job', () => {
-  it('is created, edited, started and finished, and its filament is booked', async () => {
+describe("jobs", () => {
+  it("creates, edits, starts and finishes a job and deducts its filament", async () => {
     const { consoles } = journey();
     const [page, wall] = await Promise.all([consoles.open(1), consoles.open(3)]);
     await goTo(page, 'Jobs');
@@ -135,7 +135,7 @@ describe('a job', () => {
     await says(spoolOf(wall, 'S-BLACK'), /880 g of 1000 g/);
   });
 
-  it('is asked about before it is cancelled, and gives its filament back', async () => {
+  it("confirms cancellation and releases the reservation", async () => {
     const page = await journey().consoles.open(2);
     const card = printerOf(page, 'XL-1');
     const dialog = await openByButton(card, 'New job', 'New job');
@@ -157,7 +157,7 @@ describe('a job', () => {
     expect(await spoolOf(page, 'S-WHITE').innerText()).not.toContain('reserved');
   });
 
-  it('that cannot start says so where it was started, in words', async () => {
+  it("explains in the row why a job cannot start", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Jobs');
     for (const id of ['J-FIRST', 'J-SECOND']) {
@@ -179,8 +179,8 @@ describe('a job', () => {
   });
 });
 
-describe('what is out of use', () => {
-  it('a spool and then its filament are retired, and shown only when asked for', async () => {
+describe("retiring", () => {
+  it("hides a retired spool and filament by default", async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
@@ -199,7 +199,7 @@ describe('what is out of use', () => {
     await says(spoolOf(page, 'S-OLD'), /Retired/);
   });
 
-  it('a printer with open jobs is not retired, and the dialog says why', async () => {
+  it("refuses to retire a printer with open jobs", async () => {
     const page = await journey().consoles.open(2);
     const ask = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
     await button(ask, 'Retire printer').click();
@@ -209,7 +209,7 @@ describe('what is out of use', () => {
     await printerOf(page, 'XL-1').waitFor();
   });
 
-  it('a printer is retired, by mistake at first, and takes no jobs any more', async () => {
+  it("can be undone, and removes the printer from the job form", async () => {
     const page = await journey().consoles.open(3);
     const retire = async () => {
       const ask = await openByMenu(printerOf(page, 'OLD-1'), 'OLD-1', 'Retire', 'Retire printer OLD-1?');
@@ -230,8 +230,8 @@ describe('what is out of use', () => {
   });
 });
 
-describe('a refusal', () => {
-  it('stands at the id that is taken, and the form stays as it is', async () => {
+describe("refusals", () => {
+  it("shows a duplicate id on the ID field and keeps the input", async () => {
     const page = await journey().consoles.open(1);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Prusa', Model: 'XL', ID: 'XL-1', Note: 'second' });
@@ -243,7 +243,7 @@ describe('a refusal', () => {
     await says(printerOf(page, 'XL-2'), /second/);
   });
 
-  it('stands at the grams that the spool does not have', async () => {
+  it("shows insufficient filament on the weight field", async () => {
     const page = await journey().consoles.open(2);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -258,7 +258,7 @@ describe('a refusal', () => {
     expect(await fieldOf(dialog, 'File').inputValue()).toBe('big.gcode');
   });
 
-  it('stands at the colour of a filament that is on record already', async () => {
+  it("shows a duplicate filament on the colour field", async () => {
     const page = await journey().consoles.open(3);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page, 'Add filament', 'Add filament');

@@ -1,4 +1,4 @@
-/** What a change draws anew. Needs the page before React is there, which the window of an app does not give. */
+/** Counts re-renders. Browser only, because the counter must be installed before React loads. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { fillShop } from '../../electron/demo-fill.ts';
@@ -18,28 +18,28 @@ const journey = startBrowserJourney(
   })),
 );
 
-/** The Printers screen with all of its cards, and nothing counted so far. */
+/** Opens the Printers screen and resets the render counter. */
 async function openCounted(): Promise<Page> {
   const page = await journey().consoles.open(1);
   await page.addInitScript(COUNT_REDRAWS);
   await page.reload();
   await expect.poll(() => page.getByRole('article').count()).toBe(PRINTERS);
-  // All of them were drawn once: it counts.
+  // The initial render proves that the counter works.
   expect(new Set(await takeRedraws(page)).size).toBe(PRINTERS + 1);
   return page;
 }
 
 const carryOut = (command: CommandInput) => fillShop(journey().shop.url(2), [command]);
 
-describe('a change of one printer of many', () => {
-  it('draws nothing but its own words where somebody writes about it', async () => {
+describe("changing one of many printers", () => {
+  it("re-renders only that printer for a note edit", async () => {
     const page = await openCounted();
     await carryOut({ type: 'printer.edit', id: 'P-7', note: 'nozzle 215 °C' });
     await says(page.getByRole('article', { name: CHANGED, exact: true }), 'nozzle 215 °C');
     expect(await takeRedraws(page)).toEqual([CHANGED]);
   });
 
-  it('draws its card, and how many do what, where it does something else', async () => {
+  it("re-renders its card and the summary for a state change", async () => {
     const page = await openCounted();
     await carryOut({ type: 'printer.maintain', id: 'P-7', on: true });
     await says(page.getByRole('article', { name: CHANGED, exact: true }), 'Maintenance');

@@ -5,14 +5,14 @@ import { button, dialogOf, fieldOf, gone, goTo, says } from '../testing/pages.ts
 const journey = startJourney([], { workstations: 1 });
 const isApp = inject('world') === 'desktop';
 
-describe('the settings', () => {
-  it('change theme and language at once, and keep them', async () => {
+describe("settings", () => {
+  it("apply theme and language immediately and persist them", async () => {
     const page = await journey().consoles.open(1, { colorScheme: 'light' });
     await goTo(page, 'Settings');
     const theme = page.getByRole('radiogroup', { name: 'Theme' });
     await theme.getByRole('radio', { name: 'Dark' }).check();
     expect(await page.evaluate(() => document.documentElement.dataset.theme)).toBe('dark');
-    // One tab stop, and the arrows go on from there.
+    // The radio group is one tab stop, navigated with the arrow keys.
     await page.keyboard.press('ArrowLeft');
     expect(await page.evaluate(() => document.documentElement.dataset.theme)).toBe('light');
     await theme.getByRole('radio', { name: 'System default' }).check();
@@ -30,7 +30,7 @@ describe('the settings', () => {
     await system.check();
   });
 
-  it('take a name off this computer, and nobody works under it any more', async () => {
+  it("remove and deselect an operator", async () => {
     const page = await journey().consoles.open(1);
     await button(page, 'Select operator').click();
     await page.getByRole('menuitem', { name: 'Add a name' }).click();
@@ -46,7 +46,7 @@ describe('the settings', () => {
     await button(page, 'Select operator').waitFor();
   });
 
-  it(isApp ? 'show what the app has to set and to tell' : 'show nothing that only the app has', async () => {
+  it(isApp ? 'show the desktop sections' : 'hide the desktop sections', async () => {
     const page = await journey().consoles.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();

@@ -34,11 +34,11 @@ async function choose(page: Page, of: string, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
-it('a shift: from who works here to what was done, and one thing taken back', async () => {
+it("runs a full shift, from selecting an operator to reviewing and undoing activity", async () => {
   const { consoles } = journey();
   const page = await consoles.open(1);
 
-  // Who works here.
+  // Select an operator.
   await button(page, 'Select operator').click();
   await page.getByRole('menuitem', { name: 'Add a name…' }).click();
   const who = dialogOf(page, 'Select operator');
@@ -46,7 +46,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await submit(who, 'Use this name');
   await button(page, 'Operator: Ada').waitFor();
 
-  // A printer with two slots, and a spool in the second.
+  // Add a two-slot printer and load slot 2.
   const printer = await openByButton(page, 'Add printer', 'Add printer');
   await fill(printer, {
     Manufacturer: 'Prusa',
@@ -62,7 +62,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await submit(slot, 'Load');
   await says(card, /PETG Teal/, /1000 g/);
 
-  // Two copies of a job, for any printer and any spool that fits.
+  // Queue two copies for any compatible printer and spool.
   await goTo(page, 'Jobs');
   const job = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(job, {
@@ -79,7 +79,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await says(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
   expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
 
-  // Started by one click, it fails; what is proposed is little, as it has just begun, and is mended by hand.
+  // Start and fail a print. It has just begun, so the suggested usage is low; correct it.
   await button(row, 'Start').click();
   await says(row, /Printing/, /XL-1/);
   await goTo(page, 'Printers');
@@ -91,14 +91,14 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await submit(failed, 'Mark as failed');
   await says(card, /Plate to clear/, /Next\s+J-CLIP/);
 
-  // The plate is cleared, and then with the next start.
+  // Clear the plate on its own first, and later as part of a start.
   await button(card, 'Plate is clear').click();
   await says(card, /Idle/);
   await button(card, 'Start').click();
   await says(card, /Printing/);
   await button(card, 'Finish').click();
   await says(card, /Plate to clear/);
-  // It was not done yet: it prints on, and is finished again later.
+  // Undo a premature finish, then finish again.
   await button(toastOf(page, 'You finished job'), 'Undo').click();
   await says(card, /Printing/);
   await button(card, 'Finish').click();
@@ -111,7 +111,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await goTo(page, 'Filament');
   await says(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
 
-  // What was weighed by mistake is taken back at once, what was edited from the list of what was done.
+  // Undo a weighing from its toast, and an edit from the Activity screen.
   const weigh = await openByButton(spoolOf(page, 'S-TEAL'), 'Weigh', 'Weigh spool S-TEAL');
   await fill(weigh, { 'Remaining (g)': '78', Note: 'misread' });
   await submit(weigh, 'Save weight');
@@ -147,7 +147,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await goTo(page, 'Printers');
   await expect.poll(() => card.innerText()).not.toContain('By the door');
 
-  // In the app its user is asked where to: electron/desktop/save-as.desktop.test.ts.
+  // The desktop app shows a save dialog, which has its own test.
   if (inject('world') === 'browser') {
     await goTo(page, 'Activity');
     await button(main, 'Import and export').click();
@@ -159,7 +159,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
     expect(csv).toContain(',cleared the plate on XL-1\r\n');
   }
 
-  // It can be found by words, and another workstation tells the same.
+  // Search the same activity on another workstation.
   const there = await consoles.open(2);
   await goTo(there, 'Activity');
   await there.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
@@ -167,7 +167,7 @@ it('a shift: from who works here to what was done, and one thing taken back', as
   await expect.poll(() => there.getByRole('main').innerText()).not.toContain('cleared the plate');
 });
 
-it('a printer goes into maintenance, and back to work', async () => {
+it("starts and ends printer maintenance", async () => {
   const page = await journey().consoles.open(2);
   const card = printerOf(page, 'XL-1');
   await choose(page, 'XL-1', 'Start maintenance');
@@ -178,7 +178,7 @@ it('a printer goes into maintenance, and back to work', async () => {
   await gone(button(card, 'Unload S-TEAL'));
 });
 
-it('a job is started on a printer that it does not fit, by whoever overrules what is in the way', async () => {
+it("starts a job on an incompatible printer by overriding the warnings", async () => {
   const page = await journey().consoles.open(2);
   await goTo(page, 'Jobs');
   const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
@@ -198,7 +198,7 @@ it('a job is started on a printer that it does not fit, by whoever overrules wha
   await says(printerOf(page, 'XL-1'), /Idle/);
 });
 
-it('the queue is put in order, held, and gone on with', async () => {
+it("reorders, holds and resumes queued jobs", async () => {
   const page = await journey().consoles.open(3);
   await goTo(page, 'Jobs');
   for (const id of ['J-A', 'J-B', 'J-C']) {

@@ -1,4 +1,4 @@
-/** Names as long and as strange as any can be, on every screen. */
+/** Layout with maximum-length, right-to-left and emoji names on every screen. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -8,7 +8,7 @@ import { overflowing, turnedAround } from '../testing/layout.ts';
 import { noticeOf, speak } from '../testing/pages.ts';
 import type { Tongue } from '../testing/pages.ts';
 
-/** How anything of that kind is called, as long as it may be. */
+/** Generates a name of at most `limit` characters. */
 type Naming = (kind: string, limit: number) => string;
 
 const HEBREW: Readonly<Record<string, string>> = {
@@ -26,10 +26,10 @@ const HEBREW: Readonly<Record<string, string>> = {
   },
   ...{ J1: 'עבודה', J2: 'משימה', J3: 'הזמנה', J4: 'מטלה', file: 'קובץ', customer: 'לקוח', operator: 'עדה' },
 };
-/** One word each, so that a name is read in one direction, and what is beside it in the other. */
+/** Single words, so each name runs opposite to the text around it. */
 const rightToLeft: Naming = (kind) => HEBREW[kind] ?? `עוד${HEBREW[kind.replace(/\d/g, '')] ?? 'משהו'}`;
 
-/** As long as it may be, with nowhere to break, and with all that a page could take for something else. */
+/** Maximum length, with markup characters and no break opportunities. */
 const endless: Naming = (kind, limit) => `${kind}<b>&${'W'.repeat(limit)}`.slice(0, limit);
 const emoji: Naming = (kind, limit) =>
   `${kind}${'👩‍👩‍👧‍👦'.repeat(limit)}`.slice(0, limit - (limit % 11)).replace(/[\u200d\ud800-\udbff]+$/u, '');
@@ -81,13 +81,13 @@ function records(name: Naming): readonly CommandInput[] {
 }
 
 type Keep = Readonly<Record<string, string>>;
-/** Where each is, after the printers. */
+/** Routes to visit after Printers. */
 const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings'];
-/** The other views of two of them, and what a window has kept that shows these. */
+/** Screens with an alternative view, and the storage values that select it. */
 const VIEWS = ['#/filament', '#/jobs'] as const;
 const OF_VIEWS: Keep = { 'printraft.filament.view': 'spools', 'printraft.jobs': 'board' };
 
-/** Goes there as whoever opens this window anew, with nothing kept but its language and this. */
+/** Loads a route with local storage reset to the language plus `storage`. */
 async function visit(page: Page, address: string, keep: Keep): Promise<void> {
   await page.evaluate(
     ([hash, kept]) => {
@@ -102,7 +102,7 @@ async function visit(page: Page, address: string, keep: Keep): Promise<void> {
   await unfold(page);
 }
 
-/** Goes on to another screen as by a link. */
+/** Navigates without reloading. */
 async function goOn(page: Page, address: string): Promise<void> {
   const before = await page.getByRole('heading', { level: 1 }).elementHandle();
   await page.evaluate((hash) => (location.hash = hash), address);
@@ -110,7 +110,7 @@ async function goOn(page: Page, address: string): Promise<void> {
   await unfold(page);
 }
 
-/** Waits for what the screen shows, and opens all that is folded. */
+/** Waits for the screen's content and expands all collapsed sections. */
 async function unfold(page: Page): Promise<void> {
   await page.locator('main :is(article, tr, li, section, dl)').first().waitFor();
   await page.evaluate(() => document.querySelectorAll('details').forEach((each) => (each.open = true)));
@@ -141,13 +141,13 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     ['wide, in German', 1280, 'de'],
     ['narrow', 360, 'en'],
     ['narrow, in German', 360, 'de'],
-  ] as const)('stand where they belong on every screen: %s', async (_how, width, language) => {
+  ] as const)("fit on every screen: %s", async (_how, width, language) => {
     await open(width, language);
     const found: Record<string, readonly string[]> = {};
     const printer = `#/printers/${encodeURIComponent(name('P1', 64))}`;
     for (const [how, keep, first, ...others] of [
-      ['as at first', {}, '#/printers', ...SCREENS, printer],
-      ['in its other view', OF_VIEWS, ...VIEWS],
+      ['default view', {}, '#/printers', ...SCREENS, printer],
+      ['alternative view', OF_VIEWS, ...VIEWS],
     ] as const) {
       await visit(page, first, { 'printraft.operators': operators, ...keep });
       found[`${first} ${how}`] = await flaws(page);
@@ -157,13 +157,13 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       }
     }
     expect(Object.entries(found).filter(([, wrong]) => wrong.length > 0)).toEqual([]);
-    // What looks like markup is text.
+    // Markup is rendered as text.
     expect(await page.locator('main b:text("W")').count()).toBe(0);
   });
 
-  // What is as wide as it is has no more to it there than the others.
+  // Emoji add no coverage here.
   it.skipIf(kind === 'emoji').each([1280, 360])(
-    'and in dialogs and menus, in a window of %i',
+    "fit in dialogs and menus at %i px",
     async (width) => {
       await open(width);
       const found: Record<string, readonly string[]> = {};
@@ -202,7 +202,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     },
   );
 
-  it('and in what was just done, and in what is wrong', async () => {
+  it("fit in toasts and the outage banner", async () => {
     await open(360);
     await visit(page, '#/printers', { 'printraft.operators': operators });
     await page

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-/** Whether a page gets the console's socket open. */
+/** Whether the page can open the UI WebSocket. */
 function opensSocket(page: Page, origin: string): Promise<boolean> {
   return page.evaluate(
     (address) =>
@@ -30,7 +30,7 @@ function opensSocket(page: Page, origin: string): Promise<boolean> {
 
 type Call = Readonly<{ path: string; method: string; type?: string; mode: RequestMode; body?: string }>;
 
-/** What a page can read of an answer; null where the browser gives it nothing. */
+/** Returns the response text, or null if the browser blocks the request. */
 function reads(page: Page, origin: string, { path, method, type, mode, body }: Call): Promise<string | null> {
   const headers: Record<string, string> = type === undefined ? {} : { 'content-type': type };
   return page.evaluate(
@@ -67,7 +67,7 @@ const WRITES: readonly Call[] = (
   ] as const
 ).map(([type, mode]) => ({ path: '/api/v1/printers', method: 'POST', type, mode, body }));
 
-it('the console’s own page may do all of this', async () => {
+it("allows the UI's own origin to connect and read", async () => {
   const { shop, consoles } = journey();
   const page = await consoles.open(1);
   expect(await opensSocket(page, shop.url(1))).toBe(true);
@@ -77,23 +77,23 @@ it('the console’s own page may do all of this', async () => {
   expect(await reads(page, shop.url(1), READS[0]!)).toContain('MK4S-1');
 });
 
-describe.each(['127.0.0.1', 'localhost'])('a page of somebody else at %s', (host) => {
+describe.each(['127.0.0.1', 'localhost'])("a cross-origin page on %s", (host) => {
   const open = () => journey().consoles.openElsewhere(`http://${host}:${site.port}/`);
 
-  it('cannot open the console’s socket', async () => {
+  it("cannot open the UI WebSocket", async () => {
     const page = await open();
     for (const number of journey().shop.numbers) {
       expect(await opensSocket(page, journey().shop.url(number))).toBe(false);
     }
   });
 
-  it('reads nothing', async () => {
+  it("cannot read responses", async () => {
     const { shop } = journey();
     const page = await open();
     for (const call of READS) expect((await reads(page, shop.url(1), call)) ?? '').toBe('');
   });
 
-  it('writes nothing, by script or by a form', async () => {
+  it("cannot write by script or form", async () => {
     const { shop } = journey();
     const before = await recordsOf(shop, 2);
     const page = await open();
@@ -112,7 +112,7 @@ describe.each(['127.0.0.1', 'localhost'])('a page of somebody else at %s', (host
     expect(await recordsOf(shop, 2)).toBe(before);
   });
 
-  it('cannot put the console into a frame', async () => {
+  it("cannot frame the UI", async () => {
     const { shop } = journey();
     const page = await open();
     const answered = page.waitForResponse((response) => response.url().startsWith(shop.url(1)));
@@ -127,7 +127,7 @@ describe.each(['127.0.0.1', 'localhost'])('a page of somebody else at %s', (host
     expect((await answered).status()).toBe(403);
   });
 
-  it('may link to it', async () => {
+  it("can link to the UI", async () => {
     const { shop } = journey();
     const page = await open();
     await page.evaluate(

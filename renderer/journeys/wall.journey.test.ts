@@ -1,4 +1,4 @@
-/** The wall as it is painted, on a television and in smaller windows. */
+/** Wall display layout on a television and in smaller windows. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, inject, it } from 'vitest';
 import { lowContrasts } from '../../build/shots/contrast.ts';
@@ -12,7 +12,7 @@ const PRINTERS = 24;
 const TELEVISION = { width: 1920, height: 1080 };
 const numbers = Array.from({ length: PRINTERS }, (_, n) => n);
 
-/** One in each state in turn: failed, to be cleared, over its estimate, printing, free, in maintenance. */
+/** Cycles through the states: failed, plate to clear, overdue, printing, idle, maintenance. */
 function activity(n: number): readonly CommandInput[] {
   const id = `Printer-${n + 1}`;
   const kind = n % 6;
@@ -53,7 +53,7 @@ const journey = startJourney([
 const LATER_MS = 30 * 60_000;
 let page: Page;
 
-/** Opens the wall in a window of that size, half an hour from now: one estimate has passed by then. */
+/** Opens the wall with the clock half an hour ahead, so the short estimates have passed. */
 async function openWall(
   size: typeof TELEVISION,
   colorScheme: 'light' | 'dark',
@@ -68,10 +68,10 @@ async function openWall(
   await page.getByRole('article').first().waitFor();
 }
 
-// Windows share the language: the next one begins in English again.
+// Windows share the language setting, so reset it.
 afterEach(() => speak(page, 'en'));
 
-/** What is cut off, or overlaps what is around it, among the texts of the tiles that must be read. */
+/** Returns the essential tile texts that are clipped or overflow their tile. */
 function cutTexts(): readonly string[] {
   return [...document.querySelectorAll<HTMLElement>('.tile')].flatMap((tile) => {
     const around = tile.getBoundingClientRect();
@@ -89,7 +89,7 @@ function cutTexts(): readonly string[] {
   });
 }
 
-/** Of every tile: its state in words, and how large that is written, px. */
+/** Each tile's state label and its font size in px. */
 const statesOf = (page: Page) =>
   page
     .locator('.tile .state')
@@ -103,7 +103,7 @@ describe('24 printers on a television', () => {
     ['en', 'dark', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
     ['de', 'light', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
     ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
-  ] as const)('are read across the room without scrolling: %s, %s', async (language, theme, words) => {
+  ] as const)("are legible from a distance without scrolling: %s, %s", async (language, theme, words) => {
     await openWall(TELEVISION, theme, language);
     await expect.poll(() => page.getByRole('article').count(), { timeout: PATIENCE_MS }).toBe(PRINTERS);
     for (const tile of await page.getByRole('article').all()) {
@@ -116,7 +116,7 @@ describe('24 printers on a television', () => {
     }
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     const states = await statesOf(page);
-    // What needs a hand first.
+    // Printers that need attention come first.
     expect([...new Set(states.map(({ text }) => text))]).toEqual(words);
     expect(Math.min(...states.map(({ px }) => px))).toBeGreaterThanOrEqual(28);
     expect(await page.evaluate(cutTexts)).toEqual([]);
@@ -124,8 +124,8 @@ describe('24 printers on a television', () => {
   });
 });
 
-describe('a wall with more printers than room', () => {
-  it('turns its pages by itself, by keys and by buttons, until somebody stops it', async () => {
+describe("paginated wall", () => {
+  it("changes page automatically, by key and by button, and can be paused", async () => {
     await openWall({ width: 1280, height: 800 }, 'light');
     const first = page.getByRole('article', { name: 'Printer Printer-1', exact: true });
     const shows = (text: string) => says(page.getByRole('main'), text);
@@ -146,7 +146,7 @@ describe('a wall with more printers than room', () => {
     await shows('Page 1 of 2');
   });
 
-  it('leaves the keys to what is opened over it', async () => {
+  it("ignores keys while a dialog is open", async () => {
     await openWall({ width: 1280, height: 800 }, 'light');
     const main = page.getByRole('main');
     await says(main, 'Page 1 of 2');
@@ -165,7 +165,7 @@ describe('a wall with more printers than room', () => {
     await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
 
-  it('goes on the whole screen and back, in the app as any of its windows does', async () => {
+  it("toggles full screen, or shows the F11 hint on desktop", async () => {
     await openWall(TELEVISION, 'light');
     if (inject('world') === 'desktop') {
       await says(page.getByRole('main'), 'F11');
@@ -177,14 +177,14 @@ describe('a wall with more printers than room', () => {
   });
 });
 
-it('says on the wall, too, that nothing can be changed', async () => {
+it("shows the read-only banner on the wall", async () => {
   const { shop } = journey();
   await openWall(TELEVISION, 'dark');
   await Promise.all([shop.kill(2), shop.kill(3)]);
   await page.getByRole('region', { name: 'Notice', exact: true }).waitFor();
   expect(await page.getByRole('article').count()).toBe(PRINTERS);
   expect(await page.evaluate(lowContrasts, 7)).toEqual([]);
-  // The notice takes room from the tiles, whose texts are fitted to what is left a moment later.
+  // The banner shrinks the tiles, and their text is refitted shortly after.
   await expect.poll(() => page.evaluate(cutTexts)).toEqual([]);
   await shop.startAll();
 });

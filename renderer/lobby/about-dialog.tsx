@@ -7,7 +7,7 @@ import { useWords } from '../store/language.ts';
 
 type AboutDialogProps = Readonly<{ about: DesktopTold['about']; onClose: () => void }>;
 
-/** What the settings say of the app, where there are none yet: whoever cannot get into a shop needs it for their helper. */
+/** The About section as a dialog, so users who cannot join a shop can still get diagnostics. */
 export function AboutDialog({ about, onClose }: AboutDialogProps) {
   const { t } = useWords();
   const { ask, problem } = useAskApp();

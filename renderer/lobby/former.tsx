@@ -9,7 +9,7 @@ import type { Managing } from '../store/manager-context.ts';
 
 type FormerProps = Readonly<{ former: NonNullable<Lobby['former']>; managing: Managing }>;
 
-/** It was a workstation of a shop and is none any more. */
+/** Shown when this workstation has left or been removed from its shop. */
 export function Former({ former, managing }: FormerProps) {
   const words = useWords();
   const { t } = words;

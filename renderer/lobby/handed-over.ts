@@ -1,17 +1,20 @@
-/** An invitation that a link handed over: the address `#/join/INVITATION`. */
+/** Reads an invitation from the deep link `#/join/INVITATION`. */
 import { useEffect } from 'react';
 
 const JOIN = /^#\/join\/(.+)$/s;
 
-/** What the address hands over; null: nothing. */
+/** Removes the invitation from the URL and returns it, or null if there is none. */
 function handedOver(): string | null {
   const [, text = null] = JOIN.exec(location.hash) ?? [];
-  // Who has an invitation can join: it stays neither in the address nor in the history.
+  // An invitation is a secret, so keep it out of the URL and the history.
   if (text !== null) history.replaceState(null, '', location.pathname + location.search);
   return text;
 }
 
-/** Calls with the text that is handed over, now or later. It is as it came: encoded, or with more around it. */
+/**
+ * Calls `onInvitation` with the raw text of the current or any later join link. It may be encoded or have
+ * surrounding text.
+ */
 export function useHandedOver(take: (text: string) => void): void {
   useEffect(() => {
     const look = () => {

@@ -1,53 +1,50 @@
 /**
- * Finds an invitation in whatever it came in: a mail with its quotes and broken lines, a chat, a page's source, a
- * `printraft://` link. What it means, and whether it is whole, is for the workstation to say
- * (`electron/membership/joining/invitation.ts`).
+ * Extracts an invitation from pasted text: a quoted or wrapped email, a chat message, HTML or a
+ * `printraft://` link. The workstation parses and validates it.
  */
 
-/** Digits of Crockford's base 32, as people type them: O is 0, I and L are 1, and there is no U. */
+/** Crockford base 32: O reads as 0, I and L as 1, and U is unused. */
 const DIGITS = '0123456789abcdefghjkmnpqrstvwxyz';
-/** What may stand between two digits: blanks, dashes, quoted lines, and what nobody sees. */
+/** Allowed between digits: whitespace, dashes, email quote markers and invisible characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}\u2212>|=]/u;
 const BETWEENS = new RegExp(BETWEEN.source, 'gu');
-/** Nothing but what may stand in front of one. */
+/** Matches text made up only of leading whitespace and punctuation. */
 const OPENING = /^[\s\p{Pd}\p{Cf}>|"'“„‘‚«‹<([{]*$/u;
 const PREFIX = /(?<![\p{L}\p{N}])pr[0-9oil]/giu;
-/** Bytes of length and checksum around what an invitation holds, and of the least and most that it can. */
+/** Sizes in bytes of the length prefix and checksum, then the payload bounds. */
 const FRAME = { length: 2, checksum: 5 } as const;
 const HELD = { least: 34, most: 1_102 } as const;
-/** No more than the contract takes. */
+/** The contract's length limit. */
 const MAX = 4_096;
-/** A whole mail, and no more. */
+/** Enough for a whole email. */
 const LOOKED_AT = 100_000;
 const TRIED = 100;
-/** Also the marks of writing from right to left. */
+/** Includes bidi marks. */
 const UNSEEN = /\p{Cf}/gu;
 
-/**
- * @returns the invitation without what surrounds it, in one line; null where the text holds nothing that looks like one.
- */
+/** @returns the invitation as a single line, or null if the text has nothing resembling one */
 export function invitationFrom(text: string): string | null {
   const looked = text.slice(0, LOOKED_AT).replaceAll(UNSEEN, '');
   const readings = [withoutTags(looked), looked, decoded(looked)];
   for (const reading of readings) {
     for (const begin of begins(reading)) {
       const digits = digitsOf(begin.rest);
-      // Written as workstations write it, in groups of five.
+      // Canonical form: groups of five.
       if (digits !== null) return [begin.prefix, ...(digits.match(/.{1,5}/g) ?? [])].join('-');
     }
   }
-  // None is whole: the workstation says what is wrong with what comes nearest.
+  // No complete invitation. Return the closest match so the workstation can diagnose it.
   for (const reading of readings) {
     const near = begins(reading).find(isPlain);
     if (near === undefined) continue;
-    // What follows it belongs to it as far as anybody can tell.
+    // Assume that it extends to the end of the paragraph.
     const [paragraph = ''] = near.rest.split(/\n\s*\n/, 1);
     return `${near.prefix}-${compact(paragraph)}`.slice(0, MAX);
   }
   return null;
 }
 
-/** Where an invitation may begin. */
+/** A possible start of an invitation. */
 type Begin = Readonly<{ before: string; prefix: string; rest: string }>;
 
 function begins(text: string): readonly Begin[] {
@@ -58,13 +55,13 @@ function begins(text: string): readonly Begin[] {
   }));
 }
 
-/** Whether it is written as one, with its number and a dash, or nothing else stands there. */
+/** Whether the prefix has a version digit and is followed by a dash or starts the text. */
 function isPlain({ before, prefix, rest }: Begin): boolean {
   if (!/^pr[0-9]$/i.test(prefix)) return false;
   return /^\s*\p{Pd}/u.test(rest) || (OPENING.test(before) && compact(rest) !== '');
 }
 
-/** As many digits as the first of them say that there are; null where something else is in between. */
+/** Reads as many digits as the length prefix declares. Returns null on an invalid character or length. */
 function digitsOf(text: string): string | null {
   let digits = '';
   let wanted = Infinity;
@@ -81,7 +78,7 @@ function digitsOf(text: string): string | null {
   return null;
 }
 
-/** Of the whole in digits; Infinity where no invitation is that long. The first 16 bits say how much it holds. */
+/** Total digit count, from the payload length in the first 16 bits. Infinity if out of bounds. */
 function lengthSaidBy(first: string): number {
   const bits = Array.from(first).reduce((sum, digit) => sum * 32 + (valueOf(digit) ?? 0), 0);
   const held = Math.floor(bits / 2 ** 4);
@@ -90,7 +87,7 @@ function lengthSaidBy(first: string): number {
 }
 
 function valueOf(character: string): number | null {
-  // Not of other alphabets, which `toLowerCase` would make Latin.
+  // Reject non-ASCII characters that `toLowerCase` would map to Latin letters.
   if (!/^[0-9a-zA-Z]$/.test(character)) return null;
   const value = DIGITS.indexOf(character.toLowerCase().replace('o', '0').replace(/[il]/, '1'));
   return value === -1 ? null : value;
@@ -98,14 +95,14 @@ function valueOf(character: string): number | null {
 
 const compact = (text: string) => text.replaceAll(BETWEENS, '').replace(/["'”’»›.,;:)\]}<]+$/u, '');
 
-/** An invitation in angle brackets is no tag. */
+/** Strips HTML tags, but not an invitation in angle brackets. */
 function withoutTags(text: string): string {
   return text
     .replaceAll(/<(?!\s*(?:pr[0-9]|printraft:))[!/a-z][^<>]*>/gi, '')
     .replaceAll(/&(?:nbsp|shy|#160|#173|#8203|#8209);/gi, ' ');
 }
 
-/** Of a link; as it is where that cannot be read. */
+/** URL-decodes the text, or returns it unchanged if it is malformed. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

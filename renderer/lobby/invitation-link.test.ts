@@ -4,7 +4,7 @@ import { formatInvitation } from '../../electron/membership/joining/invitation.t
 import { invitationFrom } from './invitation-from.ts';
 import { invitationLink } from './invitation-link.ts';
 
-it('is read as the invitation by the page and by the app', () => {
+it("builds a link that both the page and the desktop app can parse", () => {
   const made = formatInvitation({
     authority: Buffer.alloc(16, 0xa5).toString('base64url'),
     secret: new Uint8Array(16).fill(0x3c),

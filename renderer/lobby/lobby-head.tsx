@@ -14,11 +14,11 @@ import { AboutDialog } from './about-dialog.tsx';
 
 type LobbyHeadProps = Readonly<{
   title: string;
-  /** Whether this workstation was never in a shop. */
+  /** Whether this workstation has never been in a shop. */
   isNew: boolean;
 }>;
 
-/** What this page is, and what of the settings somebody may need before there is a shop: its menu's part as well. */
+/** Page title and the settings available before joining a shop. Also handles their app menu items. */
 export function LobbyHead({ title, isNew }: LobbyHeadProps) {
   const { t } = useWords();
   const { ask, problem } = useAskApp();

@@ -14,14 +14,14 @@ import { Ways } from './ways.tsx';
 
 type LobbyPageProps = Readonly<{ lobby: Lobby }>;
 
-/** In the place of everything else while this workstation belongs to no shop. */
+/** Replaces the whole UI while this workstation is not in a shop. */
 export function LobbyPage({ lobby }: LobbyPageProps) {
   const words = useWords();
   const { t } = words;
   const findings = useReplica(({ health }) => health?.findings) ?? [];
   const connected = useReplica(({ connection }) => connection === 'connected');
   const { sentence } = useHealthWords();
-  // Who was in a shop is not told to join "its shop", of which it is none "yet".
+  // The first-run wording would be wrong for a former member.
   const isNew = lobby.former === null;
   const title = t(isNew ? 'lobby.title' : 'lobby.former.title');
   useEffect(() => {
@@ -52,7 +52,7 @@ export function LobbyPage({ lobby }: LobbyPageProps) {
 function Content({ lobby }: Readonly<{ lobby: Lobby }>) {
   const { t } = useWords();
   const managing = useManaging();
-  // Here and not in the fields: an attempt that fails gives them back as they were.
+  // Held here so the input survives a failed attempt, which unmounts the fields.
   const [typed, onTyped] = useTypedHere();
   const { former, joining } = lobby;
   if (former !== null) return <Former former={former} managing={managing} />;

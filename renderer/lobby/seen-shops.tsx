@@ -10,7 +10,7 @@ type SeenShopsProps = Readonly<{
   join: (shop: SeenShop) => void;
 }>;
 
-/** The shops that can be heard on this network. */
+/** Shops discovered on the local network. */
 export function SeenShops({ shops, busy, join }: SeenShopsProps) {
   const words = useWords();
   const { t } = words;

@@ -7,20 +7,20 @@ type SmallFormProps<T> = Readonly<{
   label: string;
   hint: string;
   placeholder?: string;
-  /** For what comes with line breaks, as out of a mail. */
+  /** Renders a textarea, for pasted text with line breaks. */
   several?: boolean;
   submit: string;
   icon: ReactNode;
   kind?: 'primary' | 'plain';
   busy: boolean;
-  /** What is typed: whoever shows this keeps it, whatever comes of it. */
+  /** Controlled value. The parent persists it. */
   text: string;
   onText: (text: string) => void;
   check: (text: string) => Checked<T>;
   send: (value: T) => void;
 }>;
 
-/** One field and its button; what is wrong is said below it, once it was sent. */
+/** A single field with a submit button. Shows validation errors after submission. */
 export function SmallForm<T>(props: SmallFormProps<T>) {
   const { label, hint, placeholder, several = false, submit, icon, kind = 'plain', busy } = props;
   const { text, onText, check, send } = props;

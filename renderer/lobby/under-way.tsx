@@ -11,7 +11,7 @@ type UnderWayProps = Readonly<{
   managing: Managing;
 }>;
 
-/** An attempt to get in, for as long as it lasts. */
+/** Shows the state of the current join attempt. */
 export function UnderWay({ joining, managing }: UnderWayProps) {
   const { t } = useWords();
   const { busy, sentence, manage } = managing;

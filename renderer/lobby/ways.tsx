@@ -18,7 +18,7 @@ type WaysProps = Readonly<{
   onTyped: (typed: Partial<Typed>) => void;
 }>;
 
-/** How to get into a shop, or to begin one. Nothing of it happens by itself. */
+/** The options for joining or creating a shop. Each requires an explicit user action. */
 export function Ways({ lobby, managing, typed, onTyped }: WaysProps) {
   const words = useWords();
   const { t } = words;

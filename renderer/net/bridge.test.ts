@@ -22,15 +22,15 @@ function open(bridge: Bridge) {
   return { line, told };
 }
 
-describe('a line over the bridge', () => {
-  it('is open once its opener had time to keep it', async () => {
+describe("openBridge", () => {
+  it("reports the channel as open only after returning it", async () => {
     const { told } = open(fakeBridge().bridge);
     expect(told).toEqual([]);
     await Promise.resolve();
     expect(told).toEqual(['opened']);
   });
 
-  it('carries texts both ways', async () => {
+  it("carries messages in both directions", async () => {
     const { bridge, sent, listeners } = fakeBridge();
     const { line, told } = open(bridge);
     await Promise.resolve();
@@ -40,7 +40,7 @@ describe('a line over the bridge', () => {
     expect(told).toEqual(['opened', 'down']);
   });
 
-  it('tells nothing after it was closed, even what was on its way', async () => {
+  it("emits nothing after close, even messages in flight", async () => {
     const { bridge, listeners } = fakeBridge();
     const { line, told } = open(bridge);
     line.close();
@@ -50,13 +50,13 @@ describe('a line over the bridge', () => {
   });
 });
 
-describe('where the bridge is', () => {
-  it('is found on the page of the app', () => {
+describe("getBridge", () => {
+  it("returns the bridge in the desktop app", () => {
     const { bridge } = fakeBridge();
     expect(bridgeOf({ printraft: bridge })).toBe(bridge);
   });
 
-  it('is not there in a browser', () => {
+  it("returns null in a browser", () => {
     expect(bridgeOf({})).toBeNull();
   });
 });

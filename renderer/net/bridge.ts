@@ -1,15 +1,15 @@
-/** A line over the preload's bridge: the app's window, whose workstation lives in the main process. */
+/** A channel over the preload bridge, which connects the desktop window to the main process. */
 import { BRIDGE } from '../../shared/contract/bridge.ts';
 import type { Bridge } from '../../shared/contract/bridge.ts';
 import type { Line, LineListener } from './line.ts';
 
-/** The bridge, where the page is the app's; null in a browser. */
+/** Returns the preload bridge, or null in a browser. */
 export function bridgeOf(page: object): Bridge | null {
-  // Our own preload put it there, checked against the same type.
+  // Safe cast: the preload script is checked against the same type.
   return BRIDGE in page ? (page[BRIDGE] as Bridge) : null;
 }
 
-/** Opens a line. It is never closed from the other end: with the main process this page goes too. */
+/** Opens a channel. The other end never closes it, because the page exits with the main process. */
 export function openBridge(bridge: Bridge, listener: LineListener): Line {
   let closed = false;
   bridge.listen((text) => {

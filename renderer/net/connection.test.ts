@@ -23,7 +23,7 @@ class FakeLine implements Line {
   }
 
   send(text: string) {
-    if (this.closed) throw new Error('sent on a closed line');
+    if (this.closed) throw new Error('sent on a closed channel');
     this.received.push(JSON.parse(text));
   }
   close() {
@@ -74,8 +74,8 @@ function transportOnLines(reloads: (build: string) => boolean = () => false) {
 
 const codeOf = (failure: unknown) => (failure instanceof RequestFailure ? failure.code : failure);
 
-describe('a connection', () => {
-  it('begins with hello, and is there once that is answered', () => {
+describe("connection", () => {
+  it("sends hello and is connected once it is answered", () => {
     const { told, line } = transportOnLines();
     expect(line().received).toEqual([]);
     line().opens();
@@ -85,7 +85,7 @@ describe('a connection', () => {
     expect(told).toEqual(['connected']);
   });
 
-  it('hands on pushes and drops what it cannot read', () => {
+  it("forwards pushes and drops unreadable messages", () => {
     const { told, line } = transportOnLines();
     line().greets();
     line().says({ push: 'health', body: aHealth() });
@@ -94,7 +94,7 @@ describe('a connection', () => {
     expect(told).toEqual(['connected', 'push health']);
   });
 
-  it('that is lost comes back: soon at first, then every two seconds', async () => {
+  it("reconnects with exponential backoff capped at two seconds", async () => {
     const { told, lines, line } = transportOnLines();
     line().greets();
     const waits: number[] = [];
@@ -116,7 +116,7 @@ describe('a connection', () => {
     expect(lines).toHaveLength(9);
   });
 
-  it('that was given up says nothing any more', () => {
+  it("emits nothing after it is stopped", () => {
     const { told, line, stop, lines } = transportOnLines();
     line().greets();
     stop();
@@ -127,21 +127,21 @@ describe('a connection', () => {
   });
 });
 
-describe('a workstation of another build', () => {
-  it('is told to whoever reloads the page, and nothing more happens where that is done', () => {
+describe("build mismatch", () => {
+  it("reports the build and does not connect if the page reloads", () => {
     const builds: string[] = [];
     const { told, line } = transportOnLines((build) => builds.push(build) > 0);
     line().greets('newer');
     expect([builds, told]).toEqual([['newer'], []]);
   });
 
-  it('is worked with where a reload did not bring its build but both understand each other', () => {
+  it("connects if reloading did not help but the protocol matches", () => {
     const { told, line } = transportOnLines(() => false);
     line().greets('newer');
     expect(told).toEqual(['connected']);
   });
 
-  it('of another protocol is not worked with, but looked for again', async () => {
+  it("disconnects and retries if the protocol differs", async () => {
     const { told, lines, line, transport } = transportOnLines();
     line().greets('newer', PROTOCOL_VERSION + 1);
     expect(told).toEqual(['outdated']);
@@ -152,7 +152,7 @@ describe('a workstation of another build', () => {
     expect(told).toEqual(['outdated', 'connected']);
   });
 
-  it('that does not answer hello as agreed is of another protocol', () => {
+  it("treats a malformed hello reply as a protocol mismatch", () => {
     for (const reply of [{ error: { code: 'badRequest', message: '' } }, { result: null }, { result: 7 }]) {
       const { told, line } = transportOnLines();
       line().opens();
@@ -162,8 +162,8 @@ describe('a workstation of another build', () => {
   });
 });
 
-describe('a command', () => {
-  it('asked before the first connection is sent on it', async () => {
+describe("commands", () => {
+  it("queues a command until the first connection", async () => {
     const { line, transport } = transportOnLines();
     const request = transport.request('execute', execute);
     line().greets();
@@ -172,7 +172,7 @@ describe('a command', () => {
     expect(await request).toEqual({ ok: true, id: 'J-1' });
   });
 
-  it('survives any number of lost connections with the key that it had', async () => {
+  it("resends a command with the same key after every reconnect", async () => {
     const { line, transport } = transportOnLines();
     line().greets();
     const request = transport.request('execute', execute);
@@ -187,7 +187,7 @@ describe('a command', () => {
     expect(await request).toEqual({ ok: true, id: 'J-1' });
   });
 
-  it('that gets no answer ends as unknown, and the silent connection is replaced', async () => {
+  it("fails with unknownOutcome on timeout and replaces the connection", async () => {
     const { told, lines, line, transport } = transportOnLines();
     line().greets();
     const failed = transport.request('execute', execute).catch(codeOf);
@@ -198,7 +198,7 @@ describe('a command', () => {
     expect(lines).toHaveLength(2);
   });
 
-  it('is answered with the workstation’s own error', async () => {
+  it("passes on errors from the workstation", async () => {
     const { line, transport } = transportOnLines();
     line().greets();
     const failed = transport.request('execute', execute).catch(codeOf);

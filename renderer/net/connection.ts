@@ -1,4 +1,4 @@
-/** The transport: JSON texts over a line that is opened again whenever it is lost. */
+/** The transport: JSON messages over a channel that reconnects automatically. */
 import { partsOf } from '../../shared/contract/long-text.ts';
 import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
 import type { Push, Results } from '../../shared/contract/protocol.ts';
@@ -10,12 +10,12 @@ import type { Transport, TransportListener } from './transport.ts';
 
 const FIRST_RETRY_MS = 100;
 const LAST_RETRY_MS = 2_000;
-/** Not used by the ledger, whose ids begin at 1. */
+/** Reserved for the handshake. Other request ids start at 1. */
 const HELLO_ID = 0;
 
 export type ConnectionOptions = Readonly<{
   open: OpenLine;
-  /** Called with the workstation's build; true where the page is being reloaded for it. */
+  /** Called with the workstation's build. Returns true if the page is reloading to match it. */
   reloads: (build: string) => boolean;
   deadlineMs?: number;
 }>;
@@ -48,7 +48,7 @@ export function createTransport(options: ConnectionOptions): Transport {
   };
 
   const greet = (result: unknown) => {
-    // Checked by comparing: anything else than our own numbers is another version.
+    // The cast is checked below: any unexpected value counts as a version mismatch.
     const { protocol, build } = (result ?? {}) as Partial<Results['hello']>;
     if (typeof build === 'string' && options.reloads(build)) return;
     if (protocol !== PROTOCOL_VERSION) {
@@ -98,7 +98,7 @@ export function createTransport(options: ConnectionOptions): Transport {
       };
     },
     request: (request, params) =>
-      // The workstation answers each request with its own result; the contract says which.
+      // The protocol defines the result type of each request.
       ledger.add(request, params) as Promise<never>,
   };
 }

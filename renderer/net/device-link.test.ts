@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { deviceLink } from './device-link.ts';
 
-it('leads a token to the page that takes it out of the address', () => {
+it("redirects a token URL to the token exchange page", () => {
   expect(deviceLink({ protocol: 'https:', hash: '#token=abc' })).toBe('/device#token=abc');
 });
 
@@ -10,6 +10,6 @@ it.each([
   ['https:', '#/jobs'],
   ['http:', '#token=abc'],
   ['app:', '#token=abc'],
-])('leaves %s with %j where it is', (protocol, hash) => {
+])("does not redirect %s with %j", (protocol, hash) => {
   expect(deviceLink({ protocol, hash })).toBeNull();
 });

@@ -1,8 +1,8 @@
-/** A link with a device's token, opened in a browser that is let in already. Pure. */
+/** Handles a device token link opened in a browser that is already authenticated. */
 
 /**
- * Where to go instead: the page that takes the token out of the address and exchanges it. Null where the address
- * has none. Only a workstation on the LAN, which speaks HTTPS, has that page.
+ * Returns the URL of the page that exchanges the token and strips it from the address bar, or null if there
+ * is no token. Only the HTTPS (LAN) listener serves that page.
  */
 export function deviceLink({ protocol, hash }: Pick<Location, 'protocol' | 'hash'>): string | null {
   return protocol === 'https:' && hash.startsWith('#token=') ? `/device${hash}` : null;

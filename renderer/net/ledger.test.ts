@@ -6,7 +6,7 @@ import { RequestFailure } from './transport.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A ledger over a line that can be cut, and what went over it. */
+/** Creates pending requests over a fake channel that records what is sent and can be disconnected. */
 function onLine(connected = true) {
   const line = { connected, sent: [] as Outgoing[], silences: 0 };
   const ledger = createLedger(
@@ -21,7 +21,7 @@ function onLine(connected = true) {
   return { line, ledger };
 }
 
-/** How a request ended, without waiting for it. */
+/** Records how a request settles without awaiting it. */
 function watch(request: Promise<unknown>) {
   const seen: { ended: unknown } = { ended: undefined };
   request.then(
@@ -33,8 +33,8 @@ function watch(request: Promise<unknown>) {
 
 const settle = () => vi.advanceTimersByTimeAsync(0);
 
-describe('a request', () => {
-  it('gets the reply that carries its id, in whatever order replies come', async () => {
+describe("replies", () => {
+  it("matches replies by id in any order", async () => {
     const { line, ledger } = onLine();
     const first = watch(ledger.add('execute', 'a'));
     const second = watch(ledger.add('subscribe', {}));
@@ -46,7 +46,7 @@ describe('a request', () => {
     expect([first.ended, second.ended]).toEqual([{ result: 'one' }, { result: 'two' }]);
   });
 
-  it('fails with the code that the workstation gave', async () => {
+  it("rejects with the error code from the workstation", async () => {
     const { line, ledger } = onLine();
     const request = watch(ledger.add('execute', 'a'));
     ledger.error(line.sent[0]!.id, { code: 'badRequest', message: 'command.id: is wrong' });
@@ -54,7 +54,7 @@ describe('a request', () => {
     expect(request.ended).toBe('badRequest');
   });
 
-  it('is answered once: a second reply, or one to nothing, is nobody’s', async () => {
+  it("ignores duplicate and unknown replies", async () => {
     const { line, ledger } = onLine();
     const request = watch(ledger.add('execute', 'a'));
     ledger.result(line.sent[0]!.id, 'first');
@@ -65,8 +65,8 @@ describe('a request', () => {
   });
 });
 
-describe('without a connection', () => {
-  it('a subscription fails at once and is not sent later', async () => {
+describe("while disconnected", () => {
+  it("fails a subscription immediately and does not send it later", async () => {
     const { line, ledger } = onLine(false);
     const request = watch(ledger.add('subscribe', {}));
     await settle();
@@ -76,7 +76,7 @@ describe('without a connection', () => {
     expect(line.sent).toEqual([]);
   });
 
-  it('a command waits and goes out on the next connection', async () => {
+  it("queues a command for the next connection", async () => {
     const { line, ledger } = onLine(false);
     const request = watch(ledger.add('execute', 'a'));
     await settle();
@@ -88,7 +88,7 @@ describe('without a connection', () => {
     expect(request.ended).toEqual({ result: 'done' });
   });
 
-  it('a command that never went out is certainly not carried out', async () => {
+  it("fails a command that was never sent as unavailable", async () => {
     const { line, ledger } = onLine(false);
     const request = watch(ledger.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS);
@@ -100,8 +100,8 @@ describe('without a connection', () => {
   });
 });
 
-describe('a connection that is lost', () => {
-  it('takes subscriptions with it, but no command: that is sent again as it was', async () => {
+describe("on connection loss", () => {
+  it("fails subscriptions and resends commands unchanged", async () => {
     const { line, ledger } = onLine();
     const command = watch(ledger.add('execute', { key: 'k' }));
     const subscription = watch(ledger.add('subscribe', {}));
@@ -117,7 +117,7 @@ describe('a connection that is lost', () => {
     expect(command.ended).toEqual({ result: 'done' });
   });
 
-  it('does not repeat a change of who belongs, and leaves open whether it was made', async () => {
+  it("fails a membership change with unknownOutcome and does not resend it", async () => {
     const { line, ledger } = onLine();
     const change = watch(ledger.add('manage', { action: 'leave' }));
     ledger.interrupt();
@@ -126,7 +126,7 @@ describe('a connection that is lost', () => {
     expect([change.ended, line.sent.length]).toEqual(['unknownOutcome', 1]);
   });
 
-  it('leaves an answered command alone', () => {
+  it("does not resend an answered command", () => {
     const { line, ledger } = onLine();
     void ledger.add('execute', 'a');
     ledger.result(line.sent[0]!.id, 'done');
@@ -136,8 +136,8 @@ describe('a connection that is lost', () => {
   });
 });
 
-describe('a command without an answer', () => {
-  it('is reported as unknown after the deadline, and its connection as silent', async () => {
+describe("command timeout", () => {
+  it("reports unknownOutcome and an unresponsive connection", async () => {
     const { line, ledger } = onLine();
     const request = watch(ledger.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS - 1);
@@ -146,7 +146,7 @@ describe('a command without an answer', () => {
     expect([request.ended, line.silences]).toEqual(['unknownOutcome', 1]);
   });
 
-  it('says nothing of a connection that came only while it waited', async () => {
+  it("does not report a connection opened after the command was sent", async () => {
     const { line, ledger } = onLine();
     const request = watch(ledger.add('execute', 'a'));
     await vi.advanceTimersByTimeAsync(EXECUTE_DEADLINE_MS - 100);
@@ -156,7 +156,7 @@ describe('a command without an answer', () => {
     expect([request.ended, line.silences]).toEqual(['unknownOutcome', 0]);
   });
 
-  it('stays unknown where it went out once and there was no connection at the end', async () => {
+  it("reports unknownOutcome for a sent command even while disconnected", async () => {
     const { line, ledger } = onLine();
     const request = watch(ledger.add('execute', 'a'));
     line.connected = false;

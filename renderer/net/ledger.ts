@@ -1,11 +1,11 @@
-/** Requests that wait for their replies, over as many connections as it takes. */
+/** Tracks requests awaiting a reply, across reconnects. */
 import type { Failure, RequestName } from '../../shared/contract/protocol.ts';
 import { RequestFailure } from './transport.ts';
 
-/** An `execute` without an answer for this long is reported; its key can still be asked again. */
+/** Timeout of an `execute` request. It can still be retried with the same key. */
 export const EXECUTE_DEADLINE_MS = 10_000;
 
-/** A request as it goes onto the wire. */
+/** A request in wire format. */
 export type Outgoing = Readonly<{ id: number; request: RequestName; params: unknown }>;
 
 type Waiting = Readonly<{
@@ -13,22 +13,23 @@ type Waiting = Readonly<{
   resolve: (result: unknown) => void;
   reject: (failure: RequestFailure) => void;
   timer: ReturnType<typeof setTimeout> | undefined;
-}> & { sent: boolean; /** Whether its connection was lost meanwhile. */ cut: boolean };
+}> & { sent: boolean; /** Whether the connection dropped while the request was pending. */ cut: boolean };
 
 export type Ledger = Readonly<{
-  /** Enters a request; `send` puts it onto the wire, or answers false while there is none. */
+  /** Sends a request and resolves with its result. */
   add: (request: RequestName, params: unknown) => Promise<unknown>;
   result: (id: number, result: unknown) => void;
   error: (id: number, error: Failure) => void;
-  /** A new connection is ready: executes go out again, with their old keys. */
+  /** Call after reconnecting: resends `execute` requests with their original keys. */
   resume: () => void;
-  /** The connection is lost: what cannot be repeated safely fails. */
+  /** Call on disconnect: fails the requests that are unsafe to retry. */
   interrupt: () => void;
 }>;
 
 /**
- * `send` takes a request and tells whether a connection took it; `silent` is called when a sent
- * execute got no answer in time on one and the same connection, a sign that it is dead.
+ * @param send writes a request; returns false if there is no connection
+ * @param onUnresponsive called when an `execute` times out on an uninterrupted connection, which is then
+ * probably dead
  */
 export function createLedger(
   send: (outgoing: Outgoing) => boolean,
@@ -52,7 +53,7 @@ export function createLedger(
         ? new RequestFailure('unknownOutcome', 'The workstation did not answer in time.')
         : new RequestFailure('unavailable', 'The workstation could not be reached.'),
     );
-    // A connection that came only meanwhile has not had the whole time.
+    // A newer connection has not had the full timeout to respond.
     if (entry.sent && !entry.cut) silent();
   };
 
@@ -80,7 +81,8 @@ export function createLedger(
       for (const [id, entry] of [...waiting]) {
         entry.cut = true;
         if (entry.outgoing.request === 'execute') continue;
-        // It was sent, or it would have failed at once. A subscription that is lost is no loss.
+        // The request was sent (or it would have failed already), so a membership change may have been
+        // applied.
         const code = entry.outgoing.request === 'manage' ? 'unknownOutcome' : 'unavailable';
         take(id)?.reject(new RequestFailure(code, 'The connection was lost.'));
       }

@@ -1,16 +1,16 @@
-/** One connection's line to the workstation, which carries texts both ways until it is closed. */
+/** A two-way text channel to the workstation. */
 export type Line = Readonly<{
   send: (text: string) => void;
-  /** Nothing is told any more afterwards. */
+  /** The listener is not called after this. */
   close: () => void;
 }>;
 
 export type LineListener = Readonly<{
-  /** Texts can be sent. Never called before `OpenLine` has returned. */
+  /** The channel is ready to send. Never called before `OpenChannel` returns. */
   opened: () => void;
-  /** What arrived, a text if the other end keeps to the contract. */
+  /** A message arrived. It is a string unless the peer violates the protocol. */
   text: (data: unknown) => void;
-  /** The other end or the way there is gone. */
+  /** The peer closed the channel or the connection was lost. */
   closed: () => void;
 }>;
 

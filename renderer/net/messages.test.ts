@@ -5,8 +5,8 @@ import { readFrame, readMessage } from './messages.ts';
 
 const row = { table: 'printers', id: 'MK4S-1', entity: { id: 'MK4S-1', maker: 'Prusa' } };
 
-describe('what a workstation pushes', () => {
-  it('is read as it was sent', () => {
+describe("push messages", () => {
+  it("parses valid pushes unchanged", () => {
     const state = { push: 'state', body: { index: 4, first: true, done: false, rows: [row] } };
     const changes = {
       push: 'changes',
@@ -20,18 +20,18 @@ describe('what a workstation pushes', () => {
     }
   });
 
-  it('asks the page for nothing that it does not know, or that is the app’s', () => {
+  it("rejects unknown and main-process actions", () => {
     for (const id of ['quit', 'constructor', 7, null])
       expect(readMessage({ push: 'action', body: { id } })).toBeNull();
   });
 
-  it('leaves out rows of a table that this page does not know', () => {
+  it("drops rows of unknown tables", () => {
     const body = { from: 1, to: 2, changes: [{ table: 'cameras', id: 'C-1', entity: {} }, row] };
     const read = readMessage({ push: 'changes', body });
     expect(read).toEqual({ kind: 'push', push: { push: 'changes', body: { ...body, changes: [row] } } });
   });
 
-  it('does not take a table for one of ours that only every object has', () => {
+  it("does not mistake Object.prototype keys for tables", () => {
     const changes = [
       { table: '__proto__', id: 'x', entity: {} },
       { table: 'constructor', id: 'x', entity: {} },
@@ -41,8 +41,8 @@ describe('what a workstation pushes', () => {
   });
 });
 
-describe('what a workstation replies', () => {
-  it('is a result, whatever it holds, or an error with a code', () => {
+describe("replies", () => {
+  it("parses any result, or an error with a code", () => {
     expect(readMessage({ id: 3, result: { ok: true, id: 'P-1' } })).toEqual({
       kind: 'result',
       id: 3,
@@ -53,8 +53,8 @@ describe('what a workstation replies', () => {
   });
 });
 
-describe('anything else', () => {
-  it('is nothing', () => {
+describe("invalid input", () => {
+  it("returns null", () => {
     for (const text of ['', '{', 'null', '[]', '7', '{"push":"dance","body":{}}', '{"id":"1"}']) {
       expect(readFrame(text)).toBeNull();
     }

@@ -1,5 +1,7 @@
-/** What arrives from a workstation, checked at the door. Rows are checked by table name only: the
- * workstation has checked them, and they come by the hundred thousand. */
+/**
+ * Validates messages from the workstation. Rows are checked by table name only: the workstation has already
+ * validated them, and there can be hundreds of thousands.
+ */
 import { z } from 'zod';
 import { PageActionSchema } from '../../shared/contract/actions.ts';
 import { PageAddress } from '../../shared/contract/desktop.ts';
@@ -12,7 +14,7 @@ const tables: ReadonlySet<unknown> = new Set(TABLES);
 
 const Rows = z
   .array(z.looseObject({ table: z.string(), id: z.string() }))
-  // A table this page does not know yet belongs to a screen it does not have either.
+  // This build has no screen for a table it does not know.
   .transform((rows) => rows.filter((row) => tables.has(row.table)) as unknown as Change[]);
 
 const PushMessage = z.discriminatedUnion('push', [
@@ -46,7 +48,7 @@ export type Incoming =
   | Readonly<{ kind: 'result'; id: number; result: unknown }>
   | Readonly<{ kind: 'error'; id: number; error: Failure }>;
 
-/** The message in its checked form, or null where it is none that the contract knows. */
+/** Returns the validated message, or null if it is not part of the protocol. */
 export function readMessage(message: unknown): Incoming | null {
   const push = PushMessage.safeParse(message);
   if (push.success) return { kind: 'push', push: push.data };
@@ -56,7 +58,7 @@ export function readMessage(message: unknown): Incoming | null {
   return error ? { kind: 'error', id, error } : { kind: 'result', id, result };
 }
 
-/** The same for a text frame. */
+/** Like `parseMessage`, for a JSON text frame. */
 export function readFrame(text: unknown): Incoming | null {
   if (typeof text !== 'string') return null;
   try {

@@ -6,14 +6,14 @@ it('does not reload for its own build', () => {
   expect(shouldReload('a', 'a', memoryStorage())).toBe(false);
 });
 
-it('reloads once for each other build that it meets', () => {
+it("reloads once per different build", () => {
   const memory = memoryStorage();
   expect(shouldReload('a', 'b', memory)).toBe(true);
   expect(shouldReload('a', 'b', memory)).toBe(false);
   expect(shouldReload('a', 'c', memory)).toBe(true);
 });
 
-it('never reloads where it could not remember having done so', () => {
+it("does not reload if storage is unavailable", () => {
   const forbidden = {
     getItem: () => {
       throw new DOMException('denied', 'SecurityError');

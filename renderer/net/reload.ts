@@ -1,10 +1,10 @@
-/** A page older or newer than its workstation is loaded anew, once for each build it meets. */
+/** Reloads the page when its build differs from the workstation's, once per build. */
 
 const KEY = 'printraft.reloadedFor';
 
 /**
- * Whether to reload the page for a workstation of build `theirs`. Remembers it: where the reload
- * does not bring that build (an old file in a cache, a workstation in development), the page stays.
+ * Returns whether to reload for `serverBuild`, and records the attempt. This prevents a loop when reloading
+ * does not fetch that build (a stale cache, or a development server).
  */
 export function shouldReload(
   own: string,
@@ -17,7 +17,7 @@ export function shouldReload(
     memory.setItem(KEY, theirs);
     return true;
   } catch {
-    // Storage is forbidden here: without a memory a reload could go on for ever.
+    // Without storage, reloading could loop for ever.
     return false;
   }
 }

@@ -1,25 +1,25 @@
-/** How the console speaks to its workstation, whatever carries it: a WebSocket here, IPC in the app. */
+/** The UI's interface to its workstation: a WebSocket in a browser, IPC in the desktop app. */
 import type { ErrorCode, Params, Push, RequestName, Results } from '../../shared/contract/protocol.ts';
 
 export type TransportListener = Readonly<{
-  /** The workstation answered `hello`: requests go through. Called again after every reconnect. */
+  /** The handshake completed and requests can be sent. Called again after every reconnect. */
   connected: () => void;
-  /** `outdated`: page and workstation do not understand each other, and a reload did not help. */
+  /** `outdated`: the protocol versions differ and reloading did not help. */
   disconnected: (reason: 'lost' | 'outdated') => void;
   push: (push: Push) => void;
 }>;
 
 export type Transport = Readonly<{
-  /** Connects, and stays connected until the returned function is called. At most once. */
+  /** Connects, and keeps reconnecting until the returned function is called. Call at most once. */
   connect: (listener: TransportListener) => () => void;
   /**
-   * Rejects with `RequestFailure` only. An `execute` outlives a lost connection: it is sent again
-   * with the same key, so that it is carried out once. Other requests fail with the connection.
+   * Rejects only with `RequestFailure`. After a reconnect, an `execute` is resent with the same key, so it is
+   * applied once. Other requests fail when the connection drops.
    */
   request: <R extends RequestName>(request: R, params: Params<R>) => Promise<Results[R]>;
 }>;
 
-/** A request that got no result; `code` says whether it may have been carried out. */
+/** A failed request. `code` indicates whether it may have been applied. */
 export class RequestFailure extends Error {
   readonly code: ErrorCode;
 

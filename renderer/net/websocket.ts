@@ -1,12 +1,11 @@
-/** A line over a WebSocket: a console in a browser. */
+/** A channel over a WebSocket, used by the web UI. */
 import type { Line, LineListener } from './line.ts';
 
-/** The address of the console's WebSocket on the host that served the page. */
+/** Returns the WebSocket URL on the host that served the page. */
 export function consoleUrl(location: Pick<Location, 'protocol' | 'host'>): string {
   return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/console`;
 }
 
-/** Opens one to that address. */
 export function openWebSocket(url: string, listener: LineListener): Line {
   const socket = new WebSocket(url);
   socket.onopen = () => listener.opened();

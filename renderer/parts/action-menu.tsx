@@ -8,27 +8,26 @@ import { MenuContent } from './menu-content.tsx';
 export type MenuAction = Readonly<{
   label: string;
   icon: ReactNode;
-  /** What has to be known of it, beside it. */
+  /** Secondary text beside the label. */
   hint?: string;
-  /** Drawn as something that takes away. */
+  /** Styles the action as destructive. */
   danger?: boolean;
-  /** Shown, so that people find it, but not to be had now. */
   disabled?: boolean;
   run: () => void;
 }>;
-/** Actions of one kind, in a menu of their own. */
+/** A submenu. */
 export type MenuGroup = Readonly<{ label: string; icon: ReactNode; actions: readonly MenuAction[] }>;
 export type MenuEntry = MenuAction | MenuGroup;
 
 type ActionMenuProps = Readonly<{
   label: string;
-  /** Asked for when the menu is opened, where finding out costs something. */
+  /** Pass a function to defer expensive work until the menu opens. */
   actions: readonly MenuEntry[] | (() => readonly MenuEntry[]);
-  /** In the place of the `…`. */
+  /** Replaces the `…` icon. */
   trigger?: ReactNode;
 }>;
 
-/** The `…` button of a card or row; `label` says whose. */
+/** The `…` menu of a card or row. `label` is its accessible name. */
 export function ActionMenu({ label, actions, trigger: shown }: ActionMenuProps) {
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<(() => void) | null>(null);

@@ -4,12 +4,12 @@ import type { ComponentProps, ReactNode } from 'react';
 type BusyButtonProps = Readonly<{
   busy: boolean;
   icon?: ReactNode;
-  /** `primary` for the one thing to do here. */
+  /** Use `primary` for the main action. */
   kind?: 'primary' | 'danger' | 'plain' | 'quiet';
 }> &
   Omit<ComponentProps<'button'>, 'className'>;
 
-/** A button that waits with its command. It keeps the focus meanwhile, which `disabled` would take. */
+/** A button with a pending state. Avoids `disabled`, which would drop the focus. */
 export function BusyButton({ busy, icon, kind = 'plain', onClick, children, ...rest }: BusyButtonProps) {
   return (
     <button

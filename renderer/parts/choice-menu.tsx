@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 
 type ChoiceMenuProps<T extends string> = Readonly<{
   label: string;
-  /** What is chosen now, for whoever points at the button. */
+  /** Tooltip that shows the current value. */
   title: string;
   icon: ReactNode;
   options: readonly Readonly<{ value: T; label: string; icon?: ReactNode; lang?: string }>[];
@@ -12,7 +12,7 @@ type ChoiceMenuProps<T extends string> = Readonly<{
   choose: (value: T) => void;
 }>;
 
-/** One of a few, behind a button with an icon. */
+/** An icon button that opens a single-choice menu. */
 export function ChoiceMenu<T extends string>(props: ChoiceMenuProps<T>) {
   const { label, title, icon, options, value, choose } = props;
   return (

@@ -5,11 +5,11 @@ type EmptyProps = Readonly<{
   title: string;
   children: ReactNode;
   action?: ReactNode;
-  /** 1 where it stands for the whole screen. */
+  /** Heading level. Use 1 if this replaces the whole screen. */
   level?: 1 | 2;
 }>;
 
-/** A screen without records: says what belongs there and offers to begin. */
+/** Placeholder for a screen without records, with an optional call to action. */
 export function Empty({ icon, title, children, action, level = 2 }: EmptyProps) {
   const Heading = level === 1 ? 'h1' : 'h2';
   return (

@@ -1,7 +1,7 @@
 import { Fragment } from 'react';
 import { fileParts } from '../view/file-parts.ts';
 
-/** A file's name that breaks between its parts, where it has to break, and reads in its own direction. */
+/** A bidi-isolated file name that wraps between its segments. */
 export function FileName({ file }: Readonly<{ file: string }>) {
   return (
     <bdi>

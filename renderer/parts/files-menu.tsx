@@ -7,7 +7,7 @@ import { toldIfSlow } from '../store/slow-work.ts';
 import { notSavedWords } from '../view/file-words.ts';
 import { ActionMenu } from './action-menu.tsx';
 
-/** Keeps records as a file; what goes wrong is said at the top of the page. */
+/** Returns a function that exports records to a file. Failures appear as a page notice. */
 export function useExport(): (what: ExportName) => void {
   const files = useFiles();
   const words = useWords();
@@ -20,18 +20,18 @@ export function useExport(): (what: ExportName) => void {
 }
 
 type FilesMenuProps = Readonly<{
-  /** What the screen shows, with what each is called in the menu. */
+  /** Menu label for each export. */
   exports: Readonly<Partial<Record<ExportName, string>>>;
 }>;
 
-/** The screen's own menu: its records as files, out and in. */
+/** A screen's import and export menu. */
 export function FilesMenu({ exports }: FilesMenuProps) {
   const save = useExport();
   const { t } = useWords();
   const out = Object.entries(exports).map(([what, label]) => ({
     label,
     icon: <Download aria-hidden size={15} />,
-    // `Object.entries` forgets what the keys are.
+    // `Object.entries` widens the key type.
     run: () => save(what as ExportName),
   }));
   const bring = {
@@ -42,7 +42,7 @@ export function FilesMenu({ exports }: FilesMenuProps) {
   return <ActionMenu label={t('parts.files')} actions={[...out, bring]} />;
 }
 
-/** The way in for a shop that has nothing yet. */
+/** Import button for empty states. */
 export function ImportButton() {
   const { t } = useWords();
   return (

@@ -2,7 +2,7 @@ import { useWords } from '../store/language.ts';
 import { ToneIcon } from './tone-icon.tsx';
 import { useHealthWords } from './use-health-words.ts';
 
-/** Says in a form what the banner says, which the dialog covers: sending it now would be in vain. */
+/** Repeats the outage banner inside a form, because the dialog covers it. */
 export function FormHealth({ fields }: Readonly<{ fields: boolean }>) {
   const { t } = useWords();
   const { tone, sentence, urgent } = useHealthWords();

@@ -2,13 +2,13 @@ import { CircleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 
 type FormSaidProps = Readonly<{
-  /** For what it describes. */
+  /** Target for `aria-describedby`. */
   id?: string;
-  /** Why something was not done; null: there is nothing to say. */
+  /** The error, or null for none. */
   sentence: string | null;
 }>;
 
-/** Says at the end of a form what became of it, and comes into sight where that is scrolled away or under the form's foot. */
+/** A form-level error that scrolls itself into view. */
 export function FormSaid({ id, sentence }: FormSaidProps) {
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {

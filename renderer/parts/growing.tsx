@@ -1,13 +1,13 @@
 /** Incremental rendering for card grids, whose columns depend on the window width. Flat lists use `VirtualList`. */
 import { startTransition, useEffect, useRef, useState } from 'react';
 
-/** Further than anybody scrolls before the next rows are there. */
+/** Far enough ahead that the next batch renders before the user scrolls to it. */
 const AHEAD = '1500px';
 
 /**
- * @param length of the list
- * @param step how many more are drawn at a time
- * @returns how many to draw, and what stands behind them and looks out for who comes near
+ * @param length total number of items
+ * @param step items added per batch
+ * @returns the number of items to render, and a sentinel to place after them
  */
 export function useGrowing(length: number, step: number): readonly [number, React.ReactNode] {
   const [drawn, setDrawn] = useState(step);
@@ -15,11 +15,11 @@ export function useGrowing(length: number, step: number): readonly [number, Reac
   const more = drawn < length;
   useEffect(() => {
     if (end.current === null) return;
-    // Tells at once whether it is in sight, too: a tall window takes several steps.
+    // A new observer fires immediately, so a tall window fills in several steps.
     const observer = new IntersectionObserver(
       (seen) => {
         if (!seen.some(({ isIntersecting }) => isIntersecting)) return;
-        // What is out of sight still waits for whoever types or clicks.
+        // Off-screen items must not delay user input.
         startTransition(() => setDrawn((drawnYet) => drawnYet + step));
       },
       { rootMargin: AHEAD },

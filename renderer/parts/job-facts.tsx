@@ -7,13 +7,13 @@ import { SpoolLine } from './spool-line.tsx';
 
 type JobFactsProps = Readonly<{
   job: Job;
-  /** From which it prints, or would; else the job's own, or what it asks for. */
+  /** The actual or proposed spool. Defaults to the job's spool or its material requirement. */
   spool?: string | null;
-  /** What it takes from there, where that is not what a copy takes. */
+  /** Overrides the job's weight per copy. */
   weightMg?: number;
 }>;
 
-/** What a job prints, from which spool, and how much of it. */
+/** A job's file, spool and weight. */
 export function JobFacts({ job, spool = null, weightMg = job.weightMg }: JobFactsProps) {
   const { grams } = useWords();
   const from = spool ?? job.spool;
@@ -30,7 +30,7 @@ export function JobFacts({ job, spool = null, weightMg = job.weightMg }: JobFact
   );
 }
 
-/** Its id, how many copies are done, and its note, in one line. */
+/** A job's id, copy progress and note on one line. */
 export function JobLabel({ job }: Readonly<{ job: Job }>) {
   const copies = copiesWords(useWords(), job);
   return (

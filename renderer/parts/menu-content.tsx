@@ -2,15 +2,15 @@ import { DropdownMenu } from 'radix-ui';
 import type { ReactNode, RefObject } from 'react';
 
 type MenuContentProps = Readonly<{
-  /** Gets the focus back. */
+  /** Receives the focus when the menu closes. */
   trigger: RefObject<HTMLButtonElement | null>;
   align: 'start' | 'end';
-  /** Carries out what was chosen, if anything was. */
+  /** Runs the selected action, if any. */
   onClosed: () => void;
   children: ReactNode;
 }>;
 
-/** What a menu opens. */
+/** The popup of a dropdown menu. */
 export function MenuContent({ trigger, align, onClosed, children }: MenuContentProps) {
   return (
     <DropdownMenu.Portal>
@@ -20,7 +20,7 @@ export function MenuContent({ trigger, align, onClosed, children }: MenuContentP
         sideOffset={4}
         collisionPadding={8}
         onCloseAutoFocus={(event) => {
-          // First the focus goes back, then a dialog opens: so the dialog knows where to give it back.
+          // Restore the focus before a dialog opens, so the dialog returns it to the trigger.
           event.preventDefault();
           trigger.current?.focus();
           onClosed();

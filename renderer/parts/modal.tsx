@@ -8,18 +8,18 @@ import { Sentence } from './sentence.tsx';
 type ModalProps = Readonly<{
   title: string;
   description?: string;
-  /** With more room, for what is read rather than filled in. */
+  /** Wider layout for read-only content. */
   wide?: boolean;
   onClose: () => void;
   children: ReactNode;
 }>;
 
-/** What has the focus at first: the first field, or where there is none, the button that changes nothing. */
+/** The first field, or else the first footer button, which is the safe one. */
 const FIRST = '[data-first], fieldset :is(input, select), footer button';
 
 /**
- * A dialog with a title: traps focus, closes with Esc, gives focus back to what opened it. A click
- * beside it does nothing: what is typed would be lost.
+ * A dialog that traps the focus, closes on Esc and restores the focus to its opener. Outside clicks are
+ * ignored to protect unsaved input.
  */
 export function Modal({ title, description, wide = false, onClose, children }: ModalProps) {
   const opener = useRef<Element | null>(null);
@@ -40,7 +40,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
             if (!first) return;
             event.preventDefault();
             first.focus();
-            // As Tab does it: whoever types means another value, not a longer one.
+            // Select the text, as Tab does, so typing replaces it.
             if (first instanceof HTMLInputElement) first.select();
           }}
           onCloseAutoFocus={(event) => {

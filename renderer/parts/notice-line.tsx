@@ -4,7 +4,7 @@ import { useDesk } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 import { dismissNotice } from '../store/notices.ts';
 
-/** What went wrong with an action, beside the thing that it was for, until it is closed or done anew. */
+/** Shows a failed action's error next to its record until it is dismissed or retried. */
 export function NoticeLine({ scope }: Readonly<{ scope: string }>) {
   const notice = useDesk(({ notices }) => notices[scope]);
   const act = useAct();
@@ -19,7 +19,7 @@ export function NoticeLine({ scope }: Readonly<{ scope: string }>) {
     }
   };
   const again = doubt !== null || undo.length > 0 ? askAgain : null;
-  // The region is there before the message is, or screen readers would not speak it.
+  // Screen readers only announce a live region that existed before its content.
   return (
     <div role="status" className="notice-region">
       {notice && (

@@ -1,9 +1,9 @@
 import { CircleAlert } from 'lucide-react';
 
-/** Says what went wrong, to those who listen too; null: nothing did. */
+/** An error message that screen readers announce. Empty for null. */
 export function Problem({ sentence }: Readonly<{ sentence: string | null }>) {
   return (
-    // Here before its text is, or screen readers would not speak it.
+    // Screen readers only announce a live region that existed before its content.
     <div role="alert">
       {sentence !== null && (
         <p className="lobby-said">

@@ -3,14 +3,14 @@ import { useWords } from '../store/language.ts';
 import { BusyButton } from './busy-button.tsx';
 
 type ReadOnProps = Readonly<{
-  /** Whether there is anything older. */
+  /** Whether older items exist. */
   more: boolean;
   reading: boolean;
   failed: boolean;
   onRead: () => void;
 }>;
 
-/** At the end of a list of which not everything is here. */
+/** Footer of a paginated list. */
 export function ReadOn({ more, reading, failed, onRead }: ReadOnProps) {
   const { t } = useWords();
   return (

@@ -9,8 +9,8 @@ type Kept = Readonly<{ id: string; retired: boolean }>;
 type RecordKind = 'printer' | 'spool' | 'filament';
 
 /**
- * What the menu of a printer, spool or filament offers; of one that is retired, to bring it back. To be asked for when
- * that menu is opened: a long list has hundreds of menus that nobody opens.
+ * Menu actions for a printer, spool or filament. Built lazily, because a long list has hundreds of menus that
+ * are never opened.
  */
 export function useRecordActions(kind: RecordKind, kept: Kept): () => readonly MenuAction[] {
   const act = useAct();

@@ -5,7 +5,7 @@ import type { Words } from '../../shared/words/words.ts';
 import { pendingFor, usePendings } from '../store/pendings.ts';
 import type { Subject } from '../store/pendings.ts';
 
-/** Says of a record that a change to it was sent and has not arrived yet. */
+/** Shows an indicator while a command for this record is pending. */
 export function Saving({ subject, id }: Readonly<{ subject: Subject; id: string }>) {
   const pending = usePendings((pendings) => pendingFor(pendings, subject, id) !== undefined);
   return pending ? <SavingWord /> : null;
@@ -21,7 +21,7 @@ function SavingWord() {
   );
 }
 
-/** New records of one kind that were sent and are not there yet. */
+/** Lists records of one kind whose creation is pending. */
 export function SavingNew({ subject }: Readonly<{ subject: Subject }>) {
   const words = useWords();
   const byKey = usePendings((pendings) => pendings.byKey);

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 
 type ScreenHeadProps = Readonly<{ title: string; summary: string; children?: ReactNode }>;
 
-/** Title of a screen, one line about it, and its actions. */
+/** A screen's title, summary and actions. */
 export function ScreenHead({ title, summary, children }: ScreenHeadProps) {
   return (
     <header className="screen-head">

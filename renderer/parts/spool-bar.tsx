@@ -3,7 +3,7 @@ import type { Spool } from '../../shared/domain/model.ts';
 import { useWords } from '../store/language.ts';
 import { freeMg, markOf } from '../view/filaments.ts';
 
-/** How much is left on a spool: as a bar whose hatched end is reserved, in words, and a mark where it is little. */
+/** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
   const { t, roughly } = useWords();
   const mark = markOf(spool);

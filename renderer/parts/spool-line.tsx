@@ -3,7 +3,7 @@ import { useWords } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { Swatch } from './swatch.tsx';
 
-/** A spool by its id, with colour and name of what is on it. */
+/** A spool's id with its filament's colour and name. */
 export function SpoolLine({ id }: Readonly<{ id: string }>) {
   const { t } = useWords();
   const spool = useReplica(({ tables }) => tables.spools.get(id));

@@ -30,11 +30,11 @@ const ICONS = {
 
 type StateWordProps = Readonly<{
   state: Named | 'failed';
-  /** In other words, where there is little room. */
+  /** Overrides the label, for tight spaces. */
   children?: string;
 }>;
 
-/** A state by form, word and colour, in this order of importance. */
+/** Shows a state by icon, label and colour, never by colour alone. */
 export function StateWord({ state, children }: StateWordProps) {
   const { t } = useWords();
   const Icon = ICONS[state];

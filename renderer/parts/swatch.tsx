@@ -2,12 +2,12 @@ import { useWords } from '../store/language.ts';
 
 type SwatchProps = Readonly<{
   hex: string | null;
-  /** The further colours of a filament with several. */
+  /** Additional colours of a multicolour filament. */
   more?: readonly string[] | undefined;
   large?: boolean;
 }>;
 
-/** A square of the filament's colour. Always beside the colour's name: it says nothing by itself. */
+/** A decorative colour square. Always pair it with the colour's name. */
 export function Swatch({ hex, more = [], large = false }: SwatchProps) {
   const { t } = useWords();
   return (
@@ -22,7 +22,7 @@ export function Swatch({ hex, more = [], large = false }: SwatchProps) {
   );
 }
 
-/** Several colours side by side, each as broad as the others. */
+/** Returns a CSS background of equal-width stripes. */
 function paint(colours: readonly string[]): string {
   const [only = ''] = colours;
   if (colours.length === 1) return only;

@@ -4,12 +4,12 @@ import { createNow } from '../store/now.ts';
 
 const now = createNow();
 
-/** The time, three times a minute: one timer for the whole page. */
+/** The current time, updated every 20 seconds by one shared timer. */
 export function useNow(): number {
   return useSyncExternalStore(now.subscribe, now.get, now.get);
 }
 
-/** A moment as the time of day or the date. */
+/** Shows a timestamp as a time of day or a date. */
 export function Moment({ at }: Readonly<{ at: number }>) {
   const { exactMoment, moment } = useWords();
   return (
@@ -19,7 +19,7 @@ export function Moment({ at }: Readonly<{ at: number }>) {
   );
 }
 
-/** How long ago, for something that still goes on. */
+/** Shows the time elapsed since `at`. */
 export function Since({ at }: Readonly<{ at: number }>) {
   const { t, exactMoment, span } = useWords();
   const ago = useNow() - at;

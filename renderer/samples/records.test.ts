@@ -8,8 +8,8 @@ const NOW = Date.UTC(2026, 10, 28, 12);
 const filled = () => new Play().do(sampleRecords(ENGLISH, NOW));
 const own = { type: 'printer.create', id: 'Mine', maker: 'Prusa', model: 'MINI' } as const;
 
-describe('the sample records', () => {
-  it.each(LANGUAGES)('are taken as one command, in %s', (language) => {
+describe("sample records", () => {
+  it.each(LANGUAGES)("are accepted as one command in %s", (language) => {
     const shop = new Play().do(sampleRecords(createWords({ language, locale: language }), NOW));
     expect([shop.printers.size, shop.filaments.size, shop.spools.size, shop.jobs.size]).toEqual([
       6, 8, 14, 10,
@@ -18,19 +18,19 @@ describe('the sample records', () => {
     expect([...shop.jobs.values()].filter(({ status }) => status === 'Running')).toHaveLength(3);
   });
 
-  it('are always the same, with notes in the language of whoever asked', () => {
+  it("are deterministic, with notes in the language of the user", () => {
     expect(sampleRecords(ENGLISH, NOW)).toEqual(sampleRecords(ENGLISH, NOW));
     const german = new Play().do(sampleRecords(createWords({ language: 'de', locale: 'de' }), NOW));
     expect(german.printer('Demo-MK4S-1').note).toBe('Am Fenster');
   });
 
-  it('are offered while there are no records at all', () => {
+  it("are offered only to an empty shop", () => {
     expect(sampleState(new Play())).toBe('offer');
     expect(sampleState(new Play().do(own))).toBe('none');
     expect(sampleState(filled())).toBe('there');
   });
 
-  it('are taken away by one command, also after something was done with them', () => {
+  it("are removed by one command, even after being modified", () => {
     const shop = filled().do(
       { type: 'job.finish', id: 'Demo-J01' },
       { type: 'printer.clear', id: 'Demo-MK4S-1' },
@@ -44,19 +44,19 @@ describe('the sample records', () => {
     ]);
     expect([...shop.spools.values(), ...shop.filaments.values()].every(({ retired }) => retired)).toBe(true);
     expect([...shop.jobs.values()].filter(({ completedAt }) => completedAt === null)).toEqual([]);
-    // Nor are they offered anew: their ids are taken.
+    // They are not offered again, because their ids are taken.
     expect(sampleState(shop)).not.toBe('offer');
   });
 
   it.each([
-    ['a job names a printer of them', { type: 'job.create', printer: 'Demo-A1-1', material: 'PLA' }],
-    ['a job names a spool of them', { type: 'job.create', spool: 'Demo-S09' }],
-  ] as const)('are in use where %s of somebody’s own', (_, job) => {
+    ['a real job refers to a sample printer', { type: 'job.create', printer: 'Demo-A1-1', material: 'PLA' }],
+    ['a real job refers to a sample spool', { type: 'job.create', spool: 'Demo-S09' }],
+  ] as const)("are in use if %s", (_, job) => {
     const shop = filled().do({ file: 'mine.gcode', weightMg: 1_000, ...job });
     expect(sampleState(shop)).toBe('inUse');
   });
 
-  it('are in use where a spool of somebody’s own is of their filament, or in their printer', () => {
+  it("are in use if a real spool uses a sample filament or printer", () => {
     const spool = { type: 'spool.create', id: 'Mine', totalMg: 1_000, remainingMg: 1_000 } as const;
     expect(sampleState(filled().do({ ...spool, filament: { id: 'Demo-F01' } }))).toBe('inUse');
     const product = { maker: '', material: 'PC', colour: 'Clear' };
@@ -66,7 +66,7 @@ describe('the sample records', () => {
     expect(sampleState(shop)).toBe('inUse');
   });
 
-  it('are in use while a job of somebody’s own is printed from them', () => {
+  it("are in use while a real job prints on a sample printer", () => {
     const shop = filled().do(
       { type: 'job.create', id: 'Mine', file: 'mine.gcode', weightMg: 1_000, material: 'PLA' },
       { type: 'job.start', id: 'Mine', printer: 'Demo-A1-1' },

@@ -1,8 +1,7 @@
 /**
- * A small shop to try things on: made by one command, and taken away by one. Pure.
- *
- * Another one than `shared/domain/sample.ts`, which shows a busy day: nothing here is finished, since what happened could not be
- * taken away again; its ids are nobody's own; it speaks the language of whoever asked for it. Those are what most of either is.
+ * Sample records for trying out the app, added by one command and removed by another.
+ * Unlike the demo shop, they contain no finished work (history cannot be removed), use distinctive ids and
+ * are localised.
  */
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Shop } from '../../shared/domain/model.ts';
@@ -46,7 +45,7 @@ const FILAMENTS: readonly Product[] = [
   ['Fillamentum', 'PA', 'Natural', '#e9e3d0'],
 ];
 
-/** `at`: the printer and slot that it is loaded in, or the letter of its shelf. */
+/** `at`: the printer and slot the spool is loaded in, or its shelf letter. */
 type Reel = readonly [
   filament: number,
   grams: number,
@@ -71,7 +70,7 @@ const SPOOLS: readonly Reel[] = [
   [8, 750, 'B', 'dry'],
 ];
 
-/** `dueHours`: from now. `on`: printing there, from the spool of that number. */
+/** `dueHours` is relative to now. `on`: the printer and spool number of a running job. */
 type Order = readonly [
   file: string,
   grams: number,
@@ -102,7 +101,7 @@ const JOBS: readonly Order[] = [
   ['monitor_riser.gcode', 231, 480, 'PLA', { colour: 'Galaxy Black' }],
 ];
 
-/** Ids that say what they are in every language, and that nobody’s own records get. */
+/** The prefix works in every language and avoids clashes with real records. */
 const id = (what: string) => `Demo-${what}`;
 const numbered = (kind: string, n: number) => id(`${kind}${String(n + 1).padStart(2, '0')}`);
 const filamentId = (n: number) => numbered('F', n);
@@ -117,7 +116,10 @@ const spoolIdSet: ReadonlySet<string> = new Set(spoolIds);
 const printerIdSet: ReadonlySet<string> = new Set(printerIds);
 const filamentIdSet: ReadonlySet<string> = new Set(filamentIds);
 
-/** All of them, for a shop without records. @param now epoch ms: due dates are counted from it */
+/**
+ * Builds the command that adds the samples to an empty shop.
+ * @param now epoch ms; due dates are relative to it
+ */
 export function sampleRecords({ t }: Pick<Words, 't'>, now: number): CommandInput {
   const note = (which?: Exclude<Note, 'order'>) =>
     which === undefined ? {} : { note: t(`shop.samples.notes.${which}`) };
@@ -196,8 +198,8 @@ function spoolCommands(
 type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'prints'>;
 
 /**
- * How a shop is with them. `offer`: it has no records at all. `there`: they are, and nothing else needs them; `inUse`:
- * something does. `none`: it goes without.
+ * `offer`: the shop is empty. `there`: samples exist and can be removed. `inUse`: real records depend on
+ * them. `none`: the shop has no samples.
  */
 export type SampleState = 'offer' | 'there' | 'inUse' | 'none';
 
@@ -214,7 +216,7 @@ export function sampleState(shop: Tables): SampleState {
 
 const among = (ids: ReadonlySet<string>, one: string | null) => one !== null && ids.has(one);
 
-/** Whether somebody's own records need some of them. */
+/** Whether any real record refers to a sample. */
 function isInUse({ jobs, spools, prints }: Tables): boolean {
   for (const { id: own, printer, spool, completedAt } of jobs.values()) {
     if (completedAt !== null || jobIdSet.has(own)) continue;
@@ -231,7 +233,7 @@ function isInUse({ jobs, spools, prints }: Tables): boolean {
   return false;
 }
 
-/** Cancels and retires what of them is left. Only for a shop where they are `there`. */
+/** Builds the command that cancels or retires the remaining samples. Valid only in state `there`. */
 export function withoutSamples({ printers, filaments, spools, jobs }: Tables): CommandInput {
   const cancelled = jobIds.filter((each) => jobs.get(each)?.completedAt === null);
   const live = (table: ReadonlyMap<string, Readonly<{ retired: boolean }>>, ids: readonly string[]) =>

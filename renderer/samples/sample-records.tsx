@@ -11,7 +11,7 @@ import { useReplica } from '../store/replica.ts';
 import { outcomeWords } from '../view/outcome.ts';
 import { sampleRecords, sampleState, withoutSamples } from './records.ts';
 
-/** Offers records to try things on to a shop that has none, and takes them away again. */
+/** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
   const { t } = useWords();
   const state = useReplica(({ tables }) => sampleState(tables));
@@ -80,7 +80,7 @@ function Removal({ onClose }: Readonly<{ onClose: () => void }>) {
   );
 }
 
-/** Sends one command after the other. Where nobody knows what became of one, the next time asks about that. */
+/** Sends one command at a time. After an unknown outcome, the next call retries that command with its key. */
 function useSending() {
   const words = useWords();
   const commander = useCommander();

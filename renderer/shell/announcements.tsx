@@ -5,10 +5,10 @@ import { useReplica } from '../store/replica.ts';
 import { changesWords, companyOf } from '../view/membership.ts';
 import { printsTold } from '../view/prints-told.ts';
 
-/** So many are left to be read, the newest last. */
+/** Number of announcements kept in the live region. */
 const KEPT = 4;
 
-/** Says who comes, goes and asks to come, and which prints begin and end, to those who do not see it. */
+/** Announces membership changes, join requests and print starts and ends to screen readers. */
 export function Announcements() {
   const words = useWords();
   const [said, setSaid] = useState<readonly Readonly<{ n: number; text: string }>[]>([]);
@@ -18,13 +18,13 @@ export function Announcements() {
     const next = texts.slice(-KEPT).map((text) => ({ n: (count.current += 1), text }));
     setSaid((earlier) => [...earlier, ...next].slice(-KEPT));
   };
-  // Whoever has just joined reads how the others came and went: that is no news.
+  // A workstation that is catching up replays old membership changes; do not announce them.
   const health = useReplica((replica) => (isBehind(replica.health) ? null : replica.health));
   useChanges(health, (before, now) => say(changesWords(words, companyOf(before), companyOf(now))));
   const shop = useReplica(({ index, tables }) => (index === null ? null : tables));
   useChanges(shop, (before, now) => say(printsTold(words, before, now)));
   return (
-    // Only what is new is spoken.
+    // Announce only added messages.
     <div role="status" aria-atomic="false" className="sr-only">
       {said.map(({ n, text }) => (
         <p key={n}>{text}</p>
@@ -35,7 +35,7 @@ export function Announcements() {
 
 const isBehind = (health: Health | null) => (health?.members.find(({ self }) => self)?.lag ?? 0) > 0;
 
-/** Calls `told` with each value after the first, and the one before it. */
+/** Calls `onChange` with the previous and current value on every change, ignoring null. */
 function useChanges<T>(now: T | null, told: (before: T, now: T) => void): void {
   const before = useRef<T | null>(null);
   const latest = useRef(told);

@@ -50,7 +50,7 @@ type AppProps = Readonly<{
   desktop: Desktop | null;
 }>;
 
-/** The whole console. */
+/** The root component. */
 export function App({ commander, manager, reader, files, desktop }: AppProps) {
   const lobby = useReplica(({ health }) => health?.lobby ?? null);
   const address = useAddress();
@@ -72,7 +72,7 @@ export function App({ commander, manager, reader, files, desktop }: AppProps) {
   );
 }
 
-/** Of a workstation that belongs to a shop: the wall on the whole window, or the screens. */
+/** The UI of a joined workstation: the wall display or the regular screens. */
 function Place() {
   const group = useWall();
   return (
@@ -128,6 +128,6 @@ function Console() {
 function Shown({ screen }: Readonly<{ screen: Screen }>) {
   const loaded = useReplica(({ index }) => index !== null);
   const Content = SCREENS[screen];
-  // Settings are this computer's, and there without any records.
+  // Settings are local and do not need the records to load.
   return loaded || screen === 'settings' ? <Content /> : <Waiting />;
 }

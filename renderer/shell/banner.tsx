@@ -11,13 +11,13 @@ import type { Trouble } from '../view/troubles.ts';
 import { ReloadButton } from './reload-button.tsx';
 import { useScreen } from './route.ts';
 
-/** What concerns everybody on every screen, for as long as it lasts; and how old is what is shown. */
+/** Shows ongoing shop-wide problems and the age of the displayed data on every screen. */
 export function Banner() {
   const words = useWords();
   const health = useReplica((replica) => replica.health);
   const connection = useReplica((replica) => replica.connection);
   const loaded = useReplica(({ index }) => index !== null);
-  // Without records the screen itself says it, large.
+  // Until the records load, the loading screen shows the problem instead.
   const troubles = loaded ? troublesOf(words, health, connection) : [];
   const [worst] = troubles;
   return (
@@ -28,7 +28,7 @@ export function Banner() {
         data-shown={worst !== undefined}
         {...(worst === undefined ? {} : { role: 'region', 'aria-label': words.t('shell.banner.label') })}
       >
-        {/* Here before its text is, or screen readers would not speak it. */}
+        {/* Screen readers only announce a live region that existed before its content. */}
         <div role="status" className="banner-lines">
           {troubles.map(({ key, tone, sentence, help }) => (
             <p key={key} data-tone={tone}>
@@ -63,7 +63,7 @@ function Age() {
   );
 }
 
-/** The ways out, each once. */
+/** The alerts' recovery actions, deduplicated. */
 function Ways({ troubles }: Readonly<{ troubles: readonly Trouble[] }>) {
   const { t } = useWords();
   const screen = useScreen();

@@ -1,4 +1,4 @@
-/** What throws while it is drawn says so in its own place. Without a boundary React would empty the whole window. */
+/** Shows render errors in place. Without a boundary React would unmount the whole page. */
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
@@ -9,7 +9,10 @@ import { ReloadButton } from './reload-button.tsx';
 
 type PageBoundaryProps = Readonly<{ address: string; children: ReactNode }>;
 
-/** Around a screen, or the whole page. @param address that of the children: they are tried again when it changes */
+/**
+ * Wraps a screen or the whole page.
+ * @param address the current route; the boundary resets when it changes
+ */
 export function PageBoundary({ address, children }: PageBoundaryProps) {
   const { t } = useWords();
   return (
@@ -40,7 +43,7 @@ export function PageBoundary({ address, children }: PageBoundaryProps) {
 
 type DialogBoundaryProps = Readonly<{ onClose: () => void; children: ReactNode }>;
 
-/** Around a dialog. An open form outlives a reload, so the way out is to close it. */
+/** Wraps a dialog. A reload would reopen it, so the fallback offers to close it. */
 export function DialogBoundary({ onClose, children }: DialogBoundaryProps) {
   const { t } = useWords();
   return (
@@ -61,7 +64,7 @@ export function DialogBoundary({ onClose, children }: DialogBoundaryProps) {
   );
 }
 
-/** For whoever reports it: the app has no developer tools to look it up in. */
+/** Shows the raw error for bug reports, since the app has no developer tools. */
 function Cause({ error }: Readonly<{ error: unknown }>) {
   return (
     <code className="cause" lang="en">

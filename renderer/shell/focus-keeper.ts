@@ -1,17 +1,17 @@
-/** Whoever goes by keyboard keeps their place when what has the focus goes away: a button with its state, a row with its record. */
+/** Keeps a keyboard user's position when the focused element is removed. */
 import { useEffect } from 'react';
 
-/** Of these there are many alike: the next one is as good a place. */
+/** Repeated items, for which a sibling is a good fallback. */
 const ALIKE = 'article, tr, li';
-/** What places in a page are known by. */
+/** Elements that can take over the focus from a removed descendant. */
 const THINGS = `${ALIKE}, [role=group], section[aria-label], section[aria-labelledby], [role=dialog], main`;
-/** These give the focus back themselves when they are closed. */
+/** These restore the focus themselves when they close. */
 const OVER = '[role=dialog], [role=menu]';
 
 /**
- * When what has the focus is taken out of the page, the focus goes to the thing that it was in, wherever that is shown
- * now; if that is gone, too, to the one that follows it. A browser would leave it with nothing. It goes to no other
- * button: who presses Enter twice shall not have said twice as much.
+ * When the focused element is removed, moves the focus to its container, wherever that is now rendered, or
+ * else to a sibling container. Never picks another button, so pressing Enter twice cannot trigger a second
+ * action.
  */
 export function useFocusKeeper(): void {
   useEffect(() => {
@@ -19,10 +19,10 @@ export function useFocusKeeper(): void {
     const remember = ({ target }: FocusEvent) => {
       last = target instanceof Element ? target : null;
     };
-    // Who clicks beside everything wants the focus nowhere.
+    // Clicking the background clears the focus on purpose.
     const forget = ({ target }: PointerEvent) => {
       const { activeElement, body } = document;
-      // What has the focus already is not told of again.
+      // Clicking the focused element fires no new `focusin`.
       const stays =
         activeElement !== null &&
         activeElement !== body &&
@@ -52,13 +52,13 @@ export function useFocusKeeper(): void {
   }, []);
 }
 
-/** Where the place of what was lost is now, as far as the page still has it. */
+/** Finds the best remaining element to focus. */
 function heirOf(lost: Element, { target, nextSibling, previousSibling }: MutationRecord): Element | null {
   const thing = lost.closest(THINGS);
   return shownAgain(thing) ?? besideOf(thing, [nextSibling, previousSibling]) ?? around(target);
 }
 
-/** As where a job has left one table for another. */
+/** Finds the same container elsewhere, such as a job that moved to another table. */
 function shownAgain(thing: Element | null): Element | null {
   const label = thing?.getAttribute('aria-label') ?? null;
   if (thing === null || label === null) return null;
@@ -77,7 +77,7 @@ function around(node: Node): Element | null {
   return thing ?? document.querySelector('main');
 }
 
-/** Also on what nobody comes to by Tab. */
+/** Also works on elements that are not normally focusable. */
 function focusOn(element: Element | null): void {
   if (!(element instanceof HTMLElement)) return;
   if (element.tabIndex < 0 && !element.hasAttribute('tabindex')) {

@@ -2,7 +2,7 @@ import { ToneIcon } from '../parts/tone-icon.tsx';
 import { useHealthWords } from '../parts/use-health-words.ts';
 import { useWords } from '../store/language.ts';
 
-/** How the shop is in two or three words, on every screen; leads to the whole of it. */
+/** A short health status that links to the Shop screen. */
 export function HealthLink() {
   const { t } = useWords();
   const { tone, short, sentence } = useHealthWords();

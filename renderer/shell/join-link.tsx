@@ -4,16 +4,16 @@ import { useWords } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { useAddress } from './route.ts';
 
-/** An invitation that was opened where there is a shop already: says so, and forgets it. */
+/** Shows a notice and discards a join link opened on a workstation that is already in a shop. */
 export function JoinLink() {
   const { t } = useWords();
   const shop = useReplica(({ health }) => health?.shop ?? '');
   const isInvited = useAddress().startsWith('#/join');
   useEffect(() => {
-    // Until it is known whether there is one, the invitation may be just what is needed.
+    // Keep the invitation until we know that there is a shop.
     if (!isInvited || shop === '') return;
     setNotice('page', { text: t('settings.join.member', { shop }), doubt: null });
-    // What stands behind it lets somebody in: it is not to stay in the address.
+    // An invitation is a secret, so remove it from the URL.
     location.replace('#/printers');
   }, [isInvited, shop, t]);
   return null;

@@ -8,11 +8,11 @@ import { useManaging } from '../store/manager-context.ts';
 import { useReplica } from '../store/replica.ts';
 import { grouped } from '../view/lobby.ts';
 
-/** Who wants to be let in, on every screen: it waits for some minutes only. */
+/** Pending join requests. Shown on every screen because they expire within minutes. */
 export function JoinRequests() {
   const requests = useReplica(({ health }) => health?.membership?.requests) ?? [];
   return (
-    // Here before anybody asks, or screen readers would not speak it.
+    // Screen readers only announce a live region that existed before its content.
     <div role="status" className="join-requests">
       {requests.map((request) => (
         <Request key={request.id} request={request} />
@@ -21,7 +21,7 @@ export function JoinRequests() {
   );
 }
 
-// A tag without an end in a text loses what is inside its element: so these draw their text themselves.
+// `Trans` drops the children of self-closing tags, so these take their text as a prop.
 const Name = ({ text }: Readonly<{ text: string }>) => <strong className="truncate">{text}</strong>;
 const Host = ({ text }: Readonly<{ text: string }>) => <span className="muted">{text}</span>;
 

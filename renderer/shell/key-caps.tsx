@@ -4,7 +4,7 @@ import { useSingleKeys } from '../store/single-keys.ts';
 import { capsOf } from '../view/keys.ts';
 import { KEYBOARD } from './use-shortcuts.ts';
 
-/** What to press for it, as keys that look like such; nothing where there is no key. */
+/** Shows an action's shortcuts as key caps. */
 export function KeyCaps({ action }: Readonly<{ action: PageAction }>) {
   const { t } = useWords();
   const singleKeys = useSingleKeys(({ on }) => on);

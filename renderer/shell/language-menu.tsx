@@ -5,7 +5,6 @@ import type { AskApp } from '../store/ask-app.ts';
 import { useLanguage, useWords } from '../store/language.ts';
 import { languageOptions } from '../view/language-options.ts';
 
-/** Chooses the language. */
 export function LanguageMenu({ ask }: Readonly<{ ask: AskApp }>) {
   const words = useWords();
   const { t } = words;

@@ -15,7 +15,6 @@ const ICONS = {
   settings: SlidersHorizontal,
 } as const;
 
-/** The links to the screens. */
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useWords();
   return (
@@ -34,7 +33,7 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   );
 }
 
-/** How much there is to do on a screen. The screens say it in words, so it is for the eyes only. */
+/** Count badge. Hidden from screen readers because each screen states the same numbers. */
 function Count({ screen }: Readonly<{ screen: Screen }>) {
   const { t, number } = useWords();
   const text = useReplica(({ tables, index }) => {

@@ -6,7 +6,7 @@ import { openDialog } from '../store/desk.ts';
 import { useWords } from '../store/language.ts';
 import { pickOperator, useOperators } from '../store/operator.ts';
 
-/** Who works here: what is done from now on is done by them. */
+/** Selects the operator that subsequent changes are attributed to. */
 export function OperatorMenu() {
   const { t } = useWords();
   const { picked, known } = useOperators();
@@ -18,7 +18,7 @@ export function OperatorMenu() {
         ref={trigger}
         className="operator"
         data-nobody={picked === ''}
-        // What is read has to be heard: nobody is asked for, somebody is told.
+        // The accessible name must contain the visible text.
         aria-label={picked === '' ? undefined : t('shell.operator.label', { name: picked })}
         title={t('shell.operator.title')}
       >

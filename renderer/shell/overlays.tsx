@@ -4,7 +4,7 @@ import { Palette } from './palette.tsx';
 import { ShortcutsDialog } from './shortcuts-dialog.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 
-/** What lies over every screen, and the keys that lead there. */
+/** Renders the command palette or the shortcuts dialog, and installs the global shortcuts. */
 export function Overlays() {
   const open = useOverlay((overlay) => overlay.open);
   const actions = usePageActions();

@@ -13,14 +13,14 @@ const go = (address: string) => () => {
   location.hash = address;
 };
 
-/** How the page looks, whatever it shows. */
+/** Theme actions, which are also available during onboarding. */
 export const THEME_ACTIONS = {
   themeSystem: () => chooseTheme('system'),
   themeLight: () => chooseTheme('light'),
   themeDark: () => chooseTheme('dark'),
 } as const;
 
-/** What everything of `shared/contract/actions.ts` does that the page carries out. */
+/** Handlers for every action that runs in the renderer. */
 export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
   const takeBack = useTakeBack();
   const { settled } = useCommander();
@@ -56,12 +56,12 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
       field?.focus();
     },
     undo() {
-      // Whoever presses again while the last change is still being saved means the same.
+      // Ignore repeated presses while the last change is still saving.
       if (isWaiting.current) return;
       isWaiting.current = true;
       void settled().then((isDone) => {
         isWaiting.current = false;
-        // What became of the last one is said where it was sent; the one before is not what was meant.
+        // The last change was not confirmed and shows its own error. Do not undo the one before it.
         if (!isDone) return;
         const { byKey } = usePendings.getState();
         const last = useDeeds.getState().undoable.findLast((each) => !isUnderWay(each, byKey));

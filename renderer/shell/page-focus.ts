@@ -1,18 +1,18 @@
-/** Another address is another page to whoever reads with the ears or goes by keyboard: the focus goes along. */
+/** Moves the focus on navigation, for keyboard and screen reader users. */
 import { type RefObject, useLayoutEffect } from 'react';
 import { wallOf } from './route.ts';
 
-/** The address that was shown last; null before the first. */
+/** Null before the first render. */
 let shown: string | null = null;
 
 /**
- * Gives the focus to the heading of a page that has just been come to, or else to all of it; where one is come back to
- * from a record's page or the wall, to the link that leads there.
- * @param main holds the page
- * @param address of what it shows, as links to it have it
+ * Focuses the new page's heading, or else its container. When returning from a record page or the wall,
+ * focuses the link to it.
+ * @param main the page container
+ * @param address the page's route, as written in links
  */
 export function usePageFocus(main: RefObject<HTMLElement | null>, address: string): void {
-  // Before what is gone with the page before could take the focus along.
+  // A layout effect, so it runs before focus recovery reacts to the old page's removal.
   useLayoutEffect(() => {
     const before = shown;
     shown = address;

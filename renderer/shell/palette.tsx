@@ -13,7 +13,7 @@ import type { Found } from '../view/finder.ts';
 import { KeyCaps } from './key-caps.tsx';
 
 type PaletteProps = Readonly<{
-  /** To choose a spool that is to be weighed, and nothing else. */
+  /** Restricts the palette to picking a spool to weigh. */
   weigh: boolean;
   actions: Readonly<Record<PageActionId, () => void>>;
   onClose: () => void;
@@ -21,7 +21,7 @@ type PaletteProps = Readonly<{
 
 const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers } as const;
 
-/** Everything that can be done, and every record, by typing some of what it is called. */
+/** Searches all actions and records by name. */
 export function Palette({ weigh, actions, onClose }: PaletteProps) {
   const words = useWords();
   const { t } = words;
@@ -30,7 +30,10 @@ export function Palette({ weigh, actions, onClose }: PaletteProps) {
   const opener = useRef<Element | null>(null);
   const chosen = useRef<(() => void) | null>(null);
   const offers = weigh ? spoolsFor(tables, text) : offersFor(words, tables, text);
-  /** Done once the palette is gone: what comes next gives the focus back to where it is now, and not to it. */
+  /**
+   * Defers the action until the palette has closed, so a dialog it opens restores the focus to the right
+   * element.
+   */
   const choose = (run: () => void) => {
     chosen.current = run;
     onClose();

@@ -4,14 +4,14 @@ import { useSlow } from '../store/slow-pendings.ts';
 import { useSlowWork } from '../store/slow-work.ts';
 import { pendingWords } from '../view/pending-words.ts';
 
-/** What was sent and is not saved yet, and files that are being written, once that takes long enough to wonder. */
+/** Shows commands and exports that are taking noticeably long. */
 export function PendingNote() {
   const words = useWords();
   const commands = useSlow((slow) => slow.commands);
   const { files, members } = useSlowWork();
   const { sentence, what } = pendingWords(words, commands);
   return (
-    // Here before its text is, or screen readers would not speak it.
+    // Screen readers only announce a live region that existed before its content.
     <div role="status" className="pending-note">
       {commands.length > 0 && (
         <p>

@@ -1,7 +1,7 @@
 import { RefreshCw } from 'lucide-react';
 import { useWords } from '../store/language.ts';
 
-/** Loads the page anew: the way out where it is of another version than its workstation. */
+/** Reloads the page, for example after a version mismatch with the workstation. */
 export function ReloadButton() {
   const { t } = useWords();
   return (

@@ -10,11 +10,11 @@ it.each([
   ['#/printers/MK4S-1', 'printers', 'MK4S-1'],
   ['#/printers/%E0%A4%A', 'printers', '%E0%A4%A'],
   ['#/nothing/MK4S-1', 'printers', null],
-])('%s leads to %s, %s', (hash, screen, item) => {
+])("parses %s as %s, %s", (hash, screen, item) => {
   expect(routeOf(hash)).toEqual({ screen, item });
 });
 
-it('every record can be linked to, whatever it is called', () => {
+it("round-trips any record id", () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...SCREENS),
@@ -26,7 +26,7 @@ it('every record can be linked to, whatever it is called', () => {
   );
 });
 
-it('any address leads to a screen, whatever somebody or some link has put into it', () => {
+it("resolves any hash to a screen", () => {
   const rest = fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[%/#?.0-9a-f]{0,30}$/));
   fc.assert(
     fc.property(fc.constantFrom('', '#', '#/', '#/join/', '#/wall/', '#/printers/'), rest, (begin, text) => {
@@ -36,7 +36,7 @@ it('any address leads to a screen, whatever somebody or some link has put into i
   );
 });
 
-it('the wall has an address of its own, and so has each group on it', () => {
+it("round-trips wall routes with and without a group", () => {
   expect(wallOf('#/wall')).toBeNull();
   expect(wallOf('#/printers/wall')).toBeUndefined();
   expect(wallOf('#/wallet')).toBeUndefined();

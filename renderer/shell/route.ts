@@ -1,16 +1,13 @@
-/**
- * Which screen is shown, and which of its records: the address after `#` (`#/printers`, `#/printers/MK4S-1`),
- * so that Back, bookmarks and links work.
- */
+/** Hash routing (`#/printers`, `#/printers/MK4S-1`), so Back, bookmarks and links work. */
 import { useSyncExternalStore } from 'react';
 
 export const SCREENS = ['printers', 'filament', 'jobs', 'activity', 'shop', 'settings'] as const;
 export type Screen = (typeof SCREENS)[number];
 
-/** `item`: the id of one record that has a page of its own there; null: the screen as a whole. */
+/** `item` is the id of the record being viewed, or null for the screen itself. */
 export type Route = Readonly<{ screen: Screen; item: string | null }>;
 
-/** What an address means; the first screen where it means nothing. */
+/** Falls back to the Printers screen for an unknown route. */
 export function routeOf(hash: string): Route {
   const [, wanted, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(hash) ?? [];
   const screen = SCREENS.find((each) => each === wanted);
@@ -18,24 +15,24 @@ export function routeOf(hash: string): Route {
   return { screen, item: item === '' ? null : decoded(item) };
 }
 
-/** The address of a screen, or of one of its records. */
+/** The hash for a screen or one of its records. */
 export function addressOf(screen: Screen, item: string | null = null): string {
   return item === null ? `#/${screen}` : `#/${screen}/${encodeURIComponent(item)}`;
 }
 
-/** The address of the wall of printers, which has the whole window; of one group of them (`''`: those in none). */
+/** The hash for the wall display, optionally for one group (`''` for ungrouped printers). */
 export function wallAddress(group: string | null = null): string {
   return group === null ? '#/wall' : `#/wall/${encodeURIComponent(group)}`;
 }
 
-/** Which group of printers an address wants on the wall (null: all); undefined where it is not that of the wall. */
+/** Returns the wall's printer group, null for all printers, or undefined if this is not a wall route. */
 export function wallOf(hash: string): string | null | undefined {
   const [matches, group] = /^#?\/?wall(?:\/(.*))?$/s.exec(hash) ?? [];
   if (matches === undefined) return undefined;
   return group === undefined ? null : decoded(group);
 }
 
-/** An address that somebody broke by hand is taken as it is. */
+/** Returns malformed input unchanged. */
 function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -51,7 +48,7 @@ function subscribe(listener: () => void): () => void {
 
 const hash = () => location.hash;
 
-/** The address after `#` as it is, for what is no screen. */
+/** The raw location hash. */
 export function useAddress(): string {
   return useSyncExternalStore(subscribe, hash);
 }
@@ -60,7 +57,7 @@ export function useRoute(): Route {
   return routeOf(useAddress());
 }
 
-/** As `wallOf`. */
+/** See `parseWallRoute`. */
 export function useWall(): string | null | undefined {
   return wallOf(useSyncExternalStore(subscribe, hash));
 }

@@ -8,7 +8,7 @@ import { KeyCaps } from './key-caps.tsx';
 import { TOASTS_KEY } from './toasts.tsx';
 import { KEYBOARD } from './use-shortcuts.ts';
 
-/** Every key that does something, and the switch for those that stand alone. */
+/** Lists the keyboard shortcuts, with a toggle for the single-key ones. */
 export function ShortcutsDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useWords();
   const singleKeys = useSingleKeys(({ on }) => on);

@@ -9,7 +9,7 @@ import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
 
-/** The frame's fixed part: whose records these are, the screens, how the shop is. */
+/** Shop name, navigation, operator and health status. */
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useWords();
   const shop = useReplica(({ health }) => health?.shop ?? '');

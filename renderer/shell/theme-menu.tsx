@@ -5,7 +5,7 @@ import { THEMES, chooseTheme, useTheme } from '../store/theme.ts';
 
 const ICONS = { system: Monitor, light: Sun, dark: Moon } as const;
 
-/** Chooses between light, dark, and what the system says. */
+/** Selects the light, dark or system theme. */
 export function ThemeMenu() {
   const { t } = useWords();
   const theme = useTheme((state) => state.theme);

@@ -12,15 +12,15 @@ import { ownDeedWords, ownUndoWords } from '../view/activity-words.ts';
 import { removalWords } from '../view/taken-back.ts';
 import { useCountdown } from './use-countdown.ts';
 
-/** It stands on the activity screen ever after. */
+/** The change remains available on the Activity screen afterwards. */
 const SHOWN_MS = 12_000;
-/** Leads to them by keyboard, and back with Esc. */
+/** Focuses the toasts; Esc returns. */
 export const TOASTS_KEY = 'F8';
 
-/** Whether somebody is at them, so that they stay. */
+/** True while the toasts are hovered or focused, which pauses their timers. */
 const Held = createContext(false);
 
-/** What was just done here, with a button that takes it back. */
+/** Toasts for this window's recent changes, with Undo buttons. */
 export function Toasts() {
   const { t } = useWords();
   const told = useDeeds((deeds) => deeds.told);
@@ -40,7 +40,7 @@ export function Toasts() {
     () =>
       useDeeds.subscribe((deeds) => {
         if (deeds.told.length > 0) return;
-        // What goes away under pointer or focus tells nobody that these left.
+        // Removed elements fire no `pointerleave` or `blur`.
         setHovered(false);
         setFocused(false);
       }),
@@ -82,7 +82,7 @@ function DoneToast({ done }: Readonly<{ done: Done }>) {
   const { t } = words;
   const takeBack = useTakeBack();
   const held = useContext(Held);
-  // A part of it may have been taken back already.
+  // Some of the changes may already have been undone.
   const undo = useDeeds(({ told }) => told.find((each) => each.id === id)?.undo) ?? done.undo;
   const undoable = undo.length > 0 && done.member?.back !== null;
   const action = 'changes' in did ? did.action : null;
@@ -90,7 +90,7 @@ function DoneToast({ done }: Readonly<{ done: Done }>) {
   useCountdown(SHOWN_MS, held, () => dismiss(id));
   const close = () => {
     dismiss(id);
-    // Nobody's focus is to end with the button that it was on.
+    // Move the focus before the button is removed.
     document.querySelector('main')?.focus({ preventScroll: true });
   };
   return (

@@ -1,12 +1,12 @@
-/** What the app around the page asks for, from its menu or its tray. */
+/** Actions triggered from the desktop app's menu or tray. */
 import { useEffect, useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { useAsked } from '../store/asked-action.ts';
 
-/** Radix has none of these in the page unless it is open. */
+/** Radix mounts these only while they are open. */
 export const OVER = '[role=dialog], [role=alertdialog], [role=menu]';
 
-/** Has `act` do it, as long as the component is there. */
+/** Calls `handler` for each menu action while the component is mounted. */
 export function useAskedFor(act: (id: PageActionId) => void): void {
   const latest = useRef(act);
   useEffect(() => {
@@ -15,7 +15,7 @@ export function useAskedFor(act: (id: PageActionId) => void): void {
   useEffect(
     () =>
       useAsked.subscribe(({ asked }) => {
-        // What is typed in an open dialog is not to be lost to a menu.
+        // Ignore menu actions while a dialog is open, to protect its input.
         if (asked !== null && document.querySelector(OVER) === null) latest.current(asked.id);
       }),
     [],

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 
-/** Calls `end` once after `ms`, of which those do not count that pass while it is `held`. */
+/** Calls `onEnd` after `ms`, not counting time spent `paused`. */
 export function useCountdown(ms: number, held: boolean, end: () => void): void {
   const left = useRef(ms);
   const latest = useRef(end);

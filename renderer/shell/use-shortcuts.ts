@@ -7,7 +7,7 @@ import { keyed } from '../view/keys.ts';
 import type { Around, Begun } from '../view/keys.ts';
 import { OVER, useAskedFor } from './use-asked.ts';
 
-/** What kind of computer this page is on: which keys it has, and whether a browser has uses of its own for some. */
+/** The platform determines the modifier keys and which shortcuts a browser reserves. */
 export const KEYBOARD = {
   isMac: navigator.platform.startsWith('Mac'),
   inApp: bridgeOf(window) !== null,
@@ -16,7 +16,7 @@ export const KEYBOARD = {
 const FIELDS =
   'input:not([type=checkbox], [type=radio], [type=button]), textarea, select, [contenteditable=true]';
 
-/** Does what keys, and the app around the page, ask for. */
+/** Runs actions triggered by keyboard shortcuts or the desktop menu. */
 export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>): void {
   const latest = useRef(actions);
   useEffect(() => {
@@ -25,9 +25,9 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
   useEffect(() => {
     let begun: Begun = null;
     const listener = (event: KeyboardEvent) => {
-      // A key that is held down has been pressed once.
+      // Ignore auto-repeat.
       if (event.defaultPrevented || event.isComposing || event.repeat) return;
-      // A modifier on its way to its key is no key of a sequence.
+      // A bare modifier must not interrupt a key sequence.
       if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
       const { key, ctrlKey, metaKey, altKey, shiftKey, timeStamp: at } = event;
       const told = keyed({ key, ctrlKey, metaKey, altKey, shiftKey, at }, aroundOf(event), begun);
@@ -43,7 +43,7 @@ export function useShortcuts(actions: Readonly<Record<PageActionId, () => void>>
   useAskedFor((id) => actions[id]());
 }
 
-/** Whether a key is for the screen: nothing that lies over it or is typed in takes it. */
+/** Whether the screen should handle the key: no overlay is open and no text field has the focus. */
 export function isForScreen(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.isComposing) return false;
   const { typing, over } = aroundOf(event);

@@ -4,7 +4,7 @@ import { useWords } from '../store/language.ts';
 import { useReplica } from '../store/replica.ts';
 import { ReloadButton } from './reload-button.tsx';
 
-/** In the place of a screen while there are no records to show: says what is waited for. */
+/** Replaces the screen until the records load and explains the wait. */
 export function Waiting() {
   const { t } = useWords();
   const { tone, short, sentence } = useHealthWords();

@@ -11,7 +11,7 @@ const start: CommandInput = { type: 'job.start', id: 'J-1' };
 const UNKNOWN: Outcome = { kind: 'unknown' };
 const ACCEPTED: Outcome = { kind: 'accepted', id: 'J-1' };
 
-/** What is in doubt outside this window, by key, while commands have these outcomes. */
+/** Runs commands with scripted outcomes and tracks which keys are persisted as unconfirmed. */
 function acting() {
   const kept = new Set<string>();
   let outcome: Outcome = UNKNOWN;
@@ -32,8 +32,8 @@ const doubtOf = (key: string) => ({ text: `doubt ${key}`, doubt: { key, command:
 
 beforeEach(() => useDesk.setState({ shop: null, notices: {}, waiting: {} }));
 
-describe('a button whose answer was lost', () => {
-  it('is told by no later window once its user does something else there', async () => {
+describe("a command with an unknown outcome", () => {
+  it("is discarded when the user runs another command on the record", async () => {
     const { act, kept } = acting();
     await act(start, 'job:J-1', 'one', UNKNOWN);
     expect(kept()).toEqual(['one']);
@@ -42,7 +42,7 @@ describe('a button whose answer was lost', () => {
     expect(said('job:J-1')).toBeUndefined();
   });
 
-  it('stays in doubt while it is asked about by its key', async () => {
+  it("stays unconfirmed until a retry with its key is answered", async () => {
     const { act, kept } = acting();
     await act(start, 'job:J-1', 'one', UNKNOWN);
     await act(start, 'job:J-1', 'one', UNKNOWN);
@@ -53,7 +53,7 @@ describe('a button whose answer was lost', () => {
     expect(said('job:J-1')).toBeUndefined();
   });
 
-  it('and is told of the page stays there, whatever else is done meanwhile', async () => {
+  it("survives other commands at page scope", async () => {
     const { act, kept } = acting();
     await act(start, 'page', 'one', UNKNOWN);
     await act(finish, 'page', 'other', { kind: 'unavailable' });
@@ -63,7 +63,7 @@ describe('a button whose answer was lost', () => {
     expect(kept()).toEqual(['one']);
   });
 
-  it('is forgotten when its message is closed', () => {
+  it("is discarded when its notice is dismissed", () => {
     const { unanswered, kept } = acting();
     unanswered.put('one');
     setNotice('page', doubtOf('one'));
@@ -73,8 +73,8 @@ describe('a button whose answer was lost', () => {
   });
 });
 
-describe('an outcome that comes when this is another shop', () => {
-  it('is not said there', async () => {
+describe("an outcome that arrives after switching shops", () => {
+  it("is not shown", async () => {
     const { act } = acting();
     const under = act(start, 'page', 'one', UNKNOWN);
     useDesk.setState({ shop: 'shop-b', notices: {}, waiting: {} });
@@ -83,8 +83,8 @@ describe('an outcome that comes when this is another shop', () => {
   });
 });
 
-describe('a message', () => {
-  it('does not take the place of a doubt for good', () => {
+describe("a plain notice", () => {
+  it("hides an unconfirmed notice only until dismissed", () => {
     setNotice('page', doubtOf('one'));
     setNotice('page', message('Nothing to undo.'));
     expect(said('page')?.text).toBe('Nothing to undo.');
@@ -92,14 +92,14 @@ describe('a message', () => {
     expect(said('page')?.text).toBe('doubt one');
   });
 
-  it('takes the place of another one', () => {
+  it("replaces another plain notice", () => {
     setNotice('page', message('one'));
     setNotice('page', message('other'));
     setNotice('page', null);
     expect(said('page')).toBeUndefined();
   });
 
-  it('is cleared by what begins anew, a doubt is not', () => {
+  it("is removed by clearMessage, unlike an unconfirmed notice", () => {
     setNotice('page', message('Not saved.'));
     clearMessage('page');
     expect(said('page')).toBeUndefined();

@@ -1,4 +1,4 @@
-/** What a button sends, and what is said of it where it was pressed. */
+/** Runs a button's command and shows any failure next to it. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { outcomeWords } from '../view/outcome.ts';
@@ -13,10 +13,10 @@ type Acting = Readonly<{
   unanswered: Pick<Unanswered, 'put' | 'remove'>;
 }>;
 
-/** Over every screen: what is said there is about many things. */
+/** The scope shown above every screen, shared by unrelated notices. */
 const PAGE = 'page';
 
-/** Sends it under this key and says at `scope` what went wrong, if anything did. Resolves with what became of it; never rejects. */
+/** Sends the command and shows any failure at `scope`. Resolves with the outcome; never rejects. */
 export async function actAt(
   { commander, words, unanswered }: Acting,
   command: CommandInput,
@@ -24,7 +24,7 @@ export async function actAt(
   key: string,
 ): Promise<Outcome> {
   const said = useDesk.getState().notices[scope];
-  // Whoever does something else with a record has moved on from what was in doubt there.
+  // A new command on a record supersedes its unconfirmed one.
   if (scope === PAGE && said?.doubt?.key !== key) clearMessage(scope);
   else dismissNotice(scope, key, unanswered);
   unanswered.put(key, command);

@@ -9,7 +9,7 @@ import { createReader, readAll } from './reader.ts';
 import type { Reader } from './reader.ts';
 import type { Replica } from './replica.ts';
 
-/** An archive of so many jobs, in pages of three. */
+/** Creates an archive of `count` jobs, in pages of three. */
 function archiveOf(count: number) {
   const jobs: Job[] = Array.from({ length: count }, (_, at) => aJob({ id: `J-${at + 1}` }));
   let asked = 0;
@@ -44,7 +44,7 @@ function archiveOf(count: number) {
   };
 }
 
-it('reads on until there is enough of what is looked for, or nothing older', async () => {
+it("loads older pages until the predicate is met or the archive ends", async () => {
   const { archive, ids } = archiveOf(11);
   const stop = archive.follow();
   await vi.waitFor(() => expect(ids()).toEqual([11, 10, 9]));
@@ -55,7 +55,7 @@ it('reads on until there is enough of what is looked for, or nothing older', asy
   stop();
 });
 
-it('shows the newest, older ones on demand, and what comes in while it is followed', async () => {
+it("loads the newest page, older pages on demand, and new records while following", async () => {
   const { archive, ids, file, asked } = archiveOf(7);
   const stop = archive.follow();
   await vi.waitFor(() => expect(ids()).toEqual([7, 6, 5]));
@@ -73,7 +73,7 @@ it('shows the newest, older ones on demand, and what comes in while it is follow
   expect(asked()).toBe(before);
 });
 
-it('asks once more for many changes at once, not once for each', async () => {
+it("coalesces a burst of changes into one refresh", async () => {
   const { archive, ids, file, asked } = archiveOf(2);
   const stop = archive.follow();
   for (let n = 0; n < 20; n += 1) file();
@@ -82,7 +82,7 @@ it('asks once more for many changes at once, not once for each', async () => {
   stop();
 });
 
-it('says that it could not be read, and reads again with the next change', async () => {
+it("reports a failed read and retries on the next change", async () => {
   const { archive, ids, file, breaks } = archiveOf(1);
   breaks(true);
   const stop = archive.follow();
@@ -94,13 +94,13 @@ it('says that it could not be read, and reads again with the next change', async
   stop();
 });
 
-it('can be read as a whole, and given up on the way', async () => {
+it("reads the whole archive and can be cancelled", async () => {
   const { reader } = archiveOf(8);
   expect(await readAll(reader, 'jobs')).toHaveLength(8);
   expect(await readAll(reader, 'jobs', () => false)).toHaveLength(3);
 });
 
-it('a page is whole also where the workstation answers with fewer records at a time', async () => {
+it("fills a page even if the workstation returns smaller batches", async () => {
   const inThrees = archiveOf(10).reader;
   const request = (_name: string, { archive, before }: Params<'page'>) => inThrees.page(archive, before);
   const { page } = createReader({ request: request as never });

@@ -1,4 +1,4 @@
-/** An archive as a screen shows it: the newest records, kept up as changes arrive, and older ones on demand. */
+/** A paged view of an archive: keeps the newest records up to date and loads older ones on demand. */
 import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
 import type { Page } from '../../shared/contract/protocol.ts';
@@ -8,25 +8,25 @@ import type { Reader } from './reader.ts';
 import type { Replica } from './replica.ts';
 
 export type ArchiveView<A extends ArchiveName> = Readonly<{
-  /** Null until the first page is here. */
+  /** Null until the first page has loaded. */
   shown: Page<A> | null;
-  /** Whether older records are on their way. */
+  /** Whether older records are loading. */
   reading: boolean;
-  /** The last page could not be read. */
+  /** Whether the last read failed. */
   failed: boolean;
 }>;
 
 export type OpenArchive<A extends ArchiveName> = Readonly<{
   store: StoreApi<ArchiveView<A>>;
-  /** Reads on until there is enough; without that a page. */
+  /** Loads older pages until `isEnough` returns true; one page by default. */
   older: (isEnough?: (shown: Page<A>) => boolean) => Promise<void>;
-  /** Reads the newest, and again whenever something changed, until the returned function is called. */
+  /** Loads the newest page and refreshes it on every change, until the returned function is called. */
   follow: () => () => void;
 }>;
 
-/** Asked again at most this often. */
+/** Minimum interval between refreshes. */
 const PAUSE_MS = 400;
-/** Read at a time, however little of it is what somebody looks for. */
+/** Maximum pages per load, however few records match. */
 const PAGES = 50;
 
 export function openArchive<A extends ArchiveName>(
@@ -52,7 +52,7 @@ export function openArchive<A extends ArchiveName>(
         const newest = await reader.page(archive, null);
         if (!stopped) store.setState(({ shown }) => ({ shown: withNewest(shown, newest), failed: false }));
       } catch {
-        // It is read again with the next change, or when the connection is back.
+        // Retried on the next change or reconnect.
         if (!stopped) store.setState({ failed: true });
       }
       setTimeout(() => {
@@ -70,14 +70,14 @@ export function openArchive<A extends ArchiveName>(
     };
   };
 
-  /** Whether there may be more of the same list. */
+  /** Loads one older page. Returns whether loading can continue. */
   const readPage = async (): Promise<boolean> => {
     const { shown } = store.getState();
     if (shown === null || shown.next === null) return false;
     try {
       const older = await reader.page(archive, shown.next);
       const now = store.getState().shown;
-      // Somebody may have begun anew meanwhile: then this page belongs to no list.
+      // Discard the page if the list was reset in the meantime.
       const isSame = now?.next === shown.next;
       store.setState({ ...(isSame && { shown: withOlder(now, older) }), failed: false });
       return isSame;

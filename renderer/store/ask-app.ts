@@ -1,14 +1,14 @@
-/** How components ask the app around the page for something, and learn what was in the way of it. */
+/** Lets components send requests to the desktop app and show their errors. */
 import { useState } from 'react';
 import type { DesktopParams } from '../../shared/contract/desktop.ts';
 import type { LanguageChoice } from '../../shared/words/language.ts';
 import { languageIn, useApp } from './desktop.ts';
 import { chooseLanguage, useWords } from './language.ts';
 
-/** Asks the app; resolves with whether it was done. In a browser there is nobody to ask, and nothing in the way. */
+/** Resolves with whether the request succeeded. In a browser it does nothing and resolves with true. */
 export type AskApp = (asked: DesktopParams) => Promise<boolean>;
 
-/** `problem`: why what was asked for last was not done; null: it was, or is not known yet. */
+/** `problem` is the last request's error, or null if it succeeded or is pending. */
 export function useAskApp(): Readonly<{ ask: AskApp; problem: string | null }> {
   const { t } = useWords();
   const app = useApp();
@@ -25,7 +25,7 @@ export function useAskApp(): Readonly<{ ask: AskApp; problem: string | null }> {
   return { ask, problem };
 }
 
-/** Has this window speak that language, and the app's menus and notifications too. */
+/** Sets the language of this window and of the desktop app's menus and notifications. */
 export function speak(ask: AskApp, language: LanguageChoice): void {
   chooseLanguage(language);
   void ask({ ask: 'change', change: { language } });

@@ -1,8 +1,8 @@
-/** What the app around the page asks it to do, from its menu or its tray, until whoever can do it takes it. */
+/** Holds an action requested from the app menu or tray until a component handles it. */
 import { create } from 'zustand';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 
-/** Each asking is an object of its own: the same may be asked for twice. */
+/** Each request is a new object, so the same action can be requested twice. */
 export const useAsked = create<{ asked: Readonly<{ id: PageActionId }> | null }>()(() => ({ asked: null }));
 
 export function ask(id: PageActionId): void {

@@ -1,8 +1,8 @@
-/** What the browser gives this window, and what no other window has. */
+/** Safe access to browser storage and Web Locks. */
 import { createClaims } from './claims.ts';
 import type { Claims } from './claims.ts';
 
-/** This window's `localStorage`; null where the browser gives none. */
+/** Returns `localStorage`, or null if it is unavailable. */
 export function browserStorage(): Storage | null {
   try {
     return localStorage;
@@ -11,7 +11,7 @@ export function browserStorage(): Storage | null {
   }
 }
 
-// Only secure pages have locks, and what is no page has no navigator.
+// Web Locks need a secure context, and `navigator` may be missing outside a browser.
 const hasLocks = typeof navigator !== 'undefined' && 'locks' in navigator;
-/** What this window has, and no other. */
+/** The locks held by this window. */
 export const browserClaims: Claims = createClaims(hasLocks ? navigator.locks : null);

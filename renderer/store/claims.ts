@@ -1,16 +1,15 @@
 /**
- * Who has a draft open, or waits for the answer to a command: a lock of the browser for each, which goes with its page
- * however that ends (closed, crashed, killed). So a draft or an unanswered command without one is nobody's, and no page
- * has to say that it is still there, as a lease by the clock would ask.
+ * Tracks which window owns a draft or an unconfirmed command, using one Web Lock for each. The browser
+ * releases a lock however its page ends, so an unlocked item is orphaned and no heartbeat or lease is needed.
  */
 
-/** A page that crashed or was closed lets go a moment after the next one has begun. */
+/** A closed or crashed page may release its locks shortly after the next page has started. */
 export const LET_GO_MS = 2_000;
 
 export type Claims = Readonly<{
   /**
-   * Resolves with whether this page has it now.
-   * @param patienceMs how long to wait for another page to go: one that crashed may do so only just
+   * Resolves with whether this page now holds the lock.
+   * @param timeoutMs how long to wait for another page to release it
    */
   take: (id: string, patienceMs?: number) => Promise<boolean>;
   has: (id: string) => boolean;
@@ -19,7 +18,7 @@ export type Claims = Readonly<{
 
 const NAME = 'printraft.draft.';
 
-/** @param locks null where a browser has none (a page of another computer without TLS): then nothing is claimed */
+/** @param locks null if Web Locks are unavailable (an insecure context); no lock is then ever acquired */
 export function createClaims(locks: Pick<LockManager, 'request'> | null): Claims {
   const held = new Map<string, () => void>();
   return {
@@ -43,7 +42,7 @@ export function createClaims(locks: Pick<LockManager, 'request'> | null): Claims
             resolve(true);
           });
         });
-        // Nobody went in that time.
+        // Timed out.
         void holding.catch(() => resolve(false));
       });
     },

@@ -14,14 +14,14 @@ import { unanswered } from './unanswered.ts';
 
 export const CommanderContext = createContext<TellingCommander | null>(null);
 
-/** How components send commands. */
+/** Returns the client that components use to send commands. */
 export function useCommander(): TellingCommander {
   const commander = useContext(CommanderContext);
-  if (!commander) throw new Error('There is no CommanderContext around this component.');
+  if (!commander) throw new Error('Missing CommandClientContext provider.');
   return commander;
 }
 
-/** Carries out a command from a button; what goes wrong is said at `scope`. A given `key` asks again. */
+/** Returns a function that runs a command and shows any failure at `scope`. Pass `key` to retry. */
 export function useAct(): (command: CommandInput, scope: string, key?: string) => void {
   const commander = useCommander();
   const words = useWords();
@@ -30,16 +30,16 @@ export function useAct(): (command: CommandInput, scope: string, key?: string) =
   };
 }
 
-/** Takes back what was done about who belongs to the shop. What goes wrong is said of the page. */
+/** Returns a function that undoes a membership change. Errors are shown at page scope. */
 function useTakeBackMember(): (deed: MemberDeed) => void {
   const manager = useManager();
   const words = useWords();
   return (deed) => {
     const { filed, back } = deed;
     if (back?.action === 'remove') {
-      // That cannot be taken back in turn: it is asked before, and not where somebody types by now.
+      // Removal is irreversible, so it needs a confirmation, which must not replace an open dialog.
       if (useDesk.getState().dialog !== null) return;
-      // Whoever cancels that keeps it, and means what was done before with the next Ctrl+Z.
+      // If the user cancels, the next Ctrl+Z should undo the action before this one.
       forget(filed.id);
       openDialog({ form: 'member.remove', id: back.id });
       return;

@@ -19,8 +19,8 @@ function commanding(settled: () => Promise<void> = () => Promise.resolve()) {
   return { transport, pendings, commander, waiting };
 }
 
-describe('a command', () => {
-  it('stands as pending until its effect is on the screen', async () => {
+describe("CommandClient", () => {
+  it("keeps a command pending until its effect is rendered", async () => {
     let show = () => {};
     const { transport, commander, waiting } = commanding(() => new Promise((resolve) => (show = resolve)));
     const outcome = commander.send(start, 'key-1');
@@ -34,7 +34,7 @@ describe('a command', () => {
     expect(waiting()).toEqual([]);
   });
 
-  it('goes out under the key that it was given', async () => {
+  it("sends a command with the given key", async () => {
     const { transport, commander } = commanding();
     const outcome = commander.send(start, 'key-1');
     expect(transport.asked[0]).toMatchObject({
@@ -45,7 +45,7 @@ describe('a command', () => {
     await outcome;
   });
 
-  it('is sent with the name of whoever works here, where one is picked', () => {
+  it("includes the operator if one is selected", () => {
     const transport = fakeTransport();
     const pendings = createStore<Pendings>(() => ({ byKey: new Map() }));
     let operator = '';
@@ -64,7 +64,7 @@ describe('a command', () => {
     ]);
   });
 
-  it('that a rule refuses comes back with the rule', async () => {
+  it("returns the refusal of a rejected command", async () => {
     const { transport, commander, waiting } = commanding();
     const refusal = { code: 'printerBusy', params: { printer: 'MK4S-1', job: 'J-2' } };
     const outcome = commander.send(start, 'key-1');
@@ -78,7 +78,7 @@ describe('a command', () => {
     ['unknownOutcome', 'unknown'],
     ['badRequest', 'failed'],
     ['internal', 'failed'],
-  ])('that ends with %s is %s, and pending no more', async (code, kind) => {
+  ])("maps %s to %s and clears the pending command", async (code, kind) => {
     const { transport, commander, waiting } = commanding();
     const outcome = commander.send(start, 'key-1');
     transport.asked[0]!.reject(new RequestFailure(code, 'command.id: is wrong'));
@@ -86,7 +86,7 @@ describe('a command', () => {
     expect(waiting()).toEqual([]);
   });
 
-  it('does not disturb another one that waits', async () => {
+  it("leaves other pending commands alone", async () => {
     const { transport, commander, waiting } = commanding();
     const first = commander.send(start, 'key-1');
     void commander.send({ type: 'job.start', id: 'J-2' }, 'key-2');
@@ -96,8 +96,8 @@ describe('a command', () => {
   });
 });
 
-describe('what waits for a record', () => {
-  it('is the latest command about it, and about its kind', () => {
+describe("pendingFor", () => {
+  it("returns the latest command for a record type and id", () => {
     const finish: CommandInput = { type: 'job.finish', id: 'J-1' };
     const byKey = new Map<string, CommandInput>([
       ['1', start],
@@ -109,7 +109,7 @@ describe('what waits for a record', () => {
     expect(pendingFor({ byKey }, 'job', 'J-2')).toBeUndefined();
   });
 
-  it('may be one of several that were sent together', () => {
+  it("finds commands inside a batch", () => {
     const commands = ['S-1', 'S-2'].map((id) => ({ type: 'spool.retire', id }) as const);
     const byKey = new Map<string, CommandInput>([['1', { type: 'batch', commands }]]);
     expect(pendingFor({ byKey }, 'spool', 'S-2')).toBe(commands[1]);
@@ -118,7 +118,7 @@ describe('what waits for a record', () => {
   });
 });
 
-it('every key is another one, and one that the contract takes', () => {
+it("generates unique keys that the protocol accepts", () => {
   const keys = new Set(Array.from({ length: 1_000 }, newKey));
   expect(keys.size).toBe(1_000);
   for (const key of keys) expect(Requests.execute.shape.key.safeParse(key).success).toBe(true);

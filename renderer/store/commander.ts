@@ -1,4 +1,4 @@
-/** Sends commands and says what became of them. */
+/** Sends commands and reports their outcomes. */
 import type { StoreApi } from 'zustand';
 import type { Accepted, Refusal } from '../../shared/domain/answers.ts';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -6,24 +6,25 @@ import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
 import type { Pendings } from './pendings.ts';
 
-/** What became of a command. */
 export type Outcome =
   | (Readonly<{ kind: 'accepted' }> & Accepted)
   | Readonly<{ kind: 'refused'; refusal: Refusal }>
-  /** Certainly not carried out. */
+  /** Definitely not applied. */
   | Readonly<{ kind: 'unavailable' }>
-  /** May have been carried out: the same key again will tell. */
+  /** May have been applied. Retry with the same key to find out. */
   | Readonly<{ kind: 'unknown' }>
-  /** A mistake of ours; `message` says what the workstation did not like. */
-  /** `message`: the workstation's own, in English; `internal`: it failed, and says no more than that. */
+  /**
+   * A bug. `message` is the workstation's English error text; `internal` marks a server error without
+   * details.
+   */
   | Readonly<{ kind: 'failed'; message: string; internal?: boolean }>;
 
 export type Commander = Readonly<{
-  /** Never rejects. The same `key` for the same command asks what became of it the first time. */
+  /** Never rejects. Resending a command with the same `key` returns its original outcome. */
   send: (command: CommandInput, key: string) => Promise<Outcome>;
 }>;
 
-/** 128 random bits. Not `randomUUID`: that exists in secure contexts only. */
+/** Returns 128 random bits. `randomUUID` is only available in secure contexts. */
 export function newKey(): string {
   return [...crypto.getRandomValues(new Uint8Array(16))]
     .map((byte) => byte.toString(16).padStart(2, '0'))
@@ -31,8 +32,8 @@ export function newKey(): string {
 }
 
 /**
- * While a command waits it stands in `pendings`. `settled` is awaited before it is taken out, so that
- * what it changed is on the screen by then. `operator` is who works here now, or empty.
+ * A command stays in `pendingStore` until it is answered and `settled` resolves, by which time its effect is
+ * rendered. `operator` returns the current operator, or an empty string.
  */
 export function createCommander(
   transport: Transport,

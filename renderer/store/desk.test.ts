@@ -3,7 +3,7 @@ import { memoryStorage } from '../testing/storage.ts';
 
 const session = memoryStorage();
 
-/** The desk as a page finds it that has just been loaded. */
+/** Imports a fresh store, as after a page load. */
 async function load() {
   vi.resetModules();
   return import('./desk.ts');
@@ -16,7 +16,7 @@ beforeEach(() => {
 
 const draft = { values: { maker: 'Prusa' }, doubt: null };
 
-it('an open dialog and what is typed in it outlive a reload', async () => {
+it("keeps the open dialog and its draft across a reload", async () => {
   const before = await load();
   before.openDialog({ form: 'printer.create' });
   before.keepDraft(draft);
@@ -25,7 +25,7 @@ it('an open dialog and what is typed in it outlive a reload', async () => {
   expect(after.useDesk.getState()).toMatchObject({ dialog: { form: 'printer.create' }, draft });
 });
 
-it('so does a command whose outcome is not known, with its key', async () => {
+it("keeps an unconfirmed command and its key across a reload", async () => {
   const doubt = { key: 'key-00000001', command: { type: 'job.start', id: 'J-1' } } as const;
   const before = await load();
   before.openDialog({ form: 'job.edit', id: 'J-1' });
@@ -33,7 +33,7 @@ it('so does a command whose outcome is not known, with its key', async () => {
   expect((await load()).useDesk.getState().draft?.doubt).toEqual(doubt);
 });
 
-it('a dialog begins empty, and a closed one is forgotten', async () => {
+it("opens a dialog with no draft and discards the draft on close", async () => {
   const { useDesk, openDialog, closeDialog, keepDraft } = await load();
   openDialog({ form: 'printer.create' });
   keepDraft(draft);
@@ -45,7 +45,7 @@ it('a dialog begins empty, and a closed one is forgotten', async () => {
   expect((await load()).useDesk.getState()).toMatchObject({ dialog: null, draft: null });
 });
 
-it('what became of an action stands at its own place and is gone after a reload', async () => {
+it("keeps notices per scope and drops them on reload", async () => {
   const { useDesk, setNotice } = await load();
   setNotice('job:J-1', { text: 'MK4S-1 is still printing J-2.', doubt: null });
   setNotice('page', { text: 'Not saved.', doubt: null });
@@ -55,7 +55,7 @@ it('what became of an action stands at its own place and is gone after a reload'
   expect((await load()).useDesk.getState().notices).toEqual({});
 });
 
-it('each dialog that is opened has a draft of a name of its own, through a reload too', async () => {
+it("gives each opened dialog a unique draft id that survives a reload", async () => {
   const { useDesk, openDialog, closeDialog } = await load();
   openDialog({ form: 'printer.create' });
   const first = useDesk.getState().draftId;

@@ -1,16 +1,16 @@
 /**
- * What this window is doing: the open dialog, what was typed, and what became of actions. Dialog and
- * drafts outlive a reload of the page (another build) here, and the window in `drafts.ts`.
+ * Per-window UI state: the open dialog, its draft, and notices. The dialog and draft survive a reload in
+ * session storage; the draft manager also keeps them after the window closes.
  */
 import { create } from 'zustand';
 import { persist, createJSONStorage } from 'zustand/middleware';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { newKey } from './commander.ts';
 
-/** Every form that there is: what is typed into one is kept as its draft. */
+/** Identifies a form. Input in any of these is saved as a draft. */
 export type OpenDialog =
   | Readonly<{ form: 'printer.create' | 'filament.create' | 'import' }>
-  /** Not about records: who works here, who belongs to the shop, and (a page, no dialog) how to get into one. */
+  /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
   | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
   | Readonly<{ form: 'spool.create'; filament?: string }>
   | Readonly<{ form: 'job.create'; printer?: string; spool?: string }>
@@ -40,42 +40,42 @@ export type OpenDialog =
       id: string;
     }>;
 
-/** A command whose outcome is not known; sent again it tells. */
+/** A command with an unknown outcome. Resending it with its key reveals the outcome. */
 export type Doubt = Readonly<{ key: string; command: CommandInput }>;
 
-/** `values` are what differs from what the form holds at first. */
+/** `values` holds only the fields that differ from the form's initial values. */
 export type Draft = Readonly<{
   values: Readonly<Record<string, string>>;
   doubt: Doubt | null;
-  /** It was sent, and it is too late to ask what became of that. */
+  /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
 }>;
 
-/** What became of an action, beside the thing that it was for. */
+/** The outcome of an action, shown next to the record it concerns. */
 export type Notice = Readonly<{
   text: string;
   doubt: Doubt | null;
-  /** Activities that may have been taken back; done again that tells. */
+  /** Activities whose undo has an unknown outcome and can be retried. */
   undo?: readonly string[];
 }>;
 
-/** Whether it can be asked what became of it: no message takes the place of that for good. */
+/** Whether the notice offers a retry. Other notices never permanently replace such a notice. */
 const isOpen = ({ doubt, undo = [] }: Notice): boolean => doubt !== null || undo.length > 0;
-/** Whether that is a later word on the same doubt. */
+/** Whether both notices concern the same unconfirmed command. */
 const isSame = (said: Notice, { doubt, undo = [] }: Notice): boolean =>
   said.doubt !== null ? said.doubt.key === doubt?.key : said.undo?.some((id) => undo.includes(id)) === true;
 
 export type Desk = Readonly<{
   dialog: OpenDialog | null;
-  /** What is typed in the open dialog, and what became of it. */
+  /** The open dialog's input and submission state. */
   draft: Draft | null;
-  /** Under which it is kept where it outlives the window. */
+  /** The id under which the draft is persisted. */
   draftId: string | null;
-  /** In which shop all of this is, by its id; empty: in none; null: not known yet. */
+  /** Id of the shop this state belongs to: empty if there is none, null if not yet known. */
   shop: string | null;
   /** By scope: `printer:MK4S-1`, `job:J-0042`, or `page`. */
   notices: Readonly<Partial<Record<string, Notice>>>;
-  /** What is said there after that, one after the other. */
+  /** Queued notices by scope, in display order. */
   waiting: Readonly<Partial<Record<string, readonly Notice[]>>>;
 }>;
 
@@ -95,7 +95,7 @@ export function openDialog(dialog: OpenDialog): void {
   useDesk.setState({ dialog, draft: null, draftId: newKey() });
 }
 
-/** Closes the dialog and forgets what was typed in it. */
+/** Closes the dialog and discards its draft. */
 export function closeDialog(): void {
   useDesk.setState({ dialog: null, draft: null, draftId: null });
 }
@@ -105,13 +105,13 @@ export function keepDraft(draft: Draft): void {
     useDesk.setState({ draft });
   } catch (cause) {
     if (!(cause instanceof DOMException)) throw cause;
-    // More than a page may keep through a reload: this window has it all the same.
+    // Storage quota exceeded. The draft is still in memory.
   }
 }
 
 /**
- * Says it there, or, with null, what waits to be said there. A doubt that stands there already is said again when this
- * was read: nothing that may have happened is lost under a message.
+ * Shows a notice at `scope`, or the next queued one if `notice` is null. A displaced unconfirmed notice is
+ * queued again so that it is not lost.
  */
 export function setNotice(scope: string, notice: Notice | null): void {
   useDesk.setState(({ notices, waiting }) => {
@@ -129,8 +129,8 @@ export function setNotice(scope: string, notice: Notice | null): void {
 }
 
 /**
- * `setNotice` for the outcome of what begins now: says nothing if this is another shop by then, where its records would
- * be taken for other ones, and its doubt would be carried out.
+ * Returns a `setNotice` that does nothing once the shop has changed. In another shop the ids would refer to
+ * different records, and a retry would apply the command there.
  */
 export function noticesFromNow(): typeof setNotice {
   const { shop } = useDesk.getState();
@@ -139,14 +139,14 @@ export function noticesFromNow(): typeof setNotice {
   };
 }
 
-/** Says it there once all that is said there by now was read. */
+/** Shows the notice once the earlier ones at `scope` have been dismissed. */
 export function queueNotice(scope: string, notice: Notice): void {
   const { notices, waiting } = useDesk.getState();
   if (notices[scope] === undefined) setNotice(scope, notice);
   else useDesk.setState({ waiting: { ...waiting, [scope]: [...(waiting[scope] ?? []), notice] } });
 }
 
-/** What is said there is old by now, unless it is in doubt. */
+/** Clears the notice at `scope` unless it is unconfirmed. */
 export function clearMessage(scope: string): void {
   const said = useDesk.getState().notices[scope];
   if (said !== undefined && !isOpen(said)) setNotice(scope, null);

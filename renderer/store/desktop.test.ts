@@ -13,7 +13,7 @@ const TOLD: DesktopTold = {
   problem: null,
 };
 
-it('what the app tells is shown, and its language is spoken', async () => {
+it("stores the desktop state and applies its language", async () => {
   const transport = fakeTransport();
   const heard: unknown[] = [];
   const asked = createDesktop(transport, (...language) => heard.push(language)).ask({ ask: 'look' });
@@ -26,15 +26,15 @@ it('what the app tells is shown, and its language is spoken', async () => {
 
 it.each([
   [
-    'it does not answer',
+    'the request fails',
     (fake: ReturnType<typeof fakeTransport>) =>
       fake.asked[0]?.reject(new RequestFailure('unavailable', 'gone')),
   ],
   [
-    'it says what nobody understands',
+    'the response is invalid',
     (fake: ReturnType<typeof fakeTransport>) => fake.asked[0]?.resolve({ settings: 7 }),
   ],
-])('where %s, what it told last stays', async (_what, answer) => {
+])("keeps the last state if %s", async (_what, answer) => {
   useDesktop.setState({ told: TOLD });
   const transport = fakeTransport();
   const asked = createDesktop(transport, () => expect.unreachable()).ask({ ask: 'openLogs' });
@@ -43,7 +43,7 @@ it.each([
   expect(useDesktop.getState().told).toEqual(TOLD);
 });
 
-describe('a language that is chosen', () => {
+describe("language choice", () => {
   const desk = () => {
     const transport = fakeTransport();
     const heard: string[] = [];
@@ -54,7 +54,7 @@ describe('a language that is chosen', () => {
     return { transport, heard, desktop, choose, answer };
   };
 
-  it('before the app can be reached is told to it then, and not taken back by it', async () => {
+  it("is sent on connect if it was made while the app was unreachable", async () => {
     const { transport, heard, desktop, choose, answer } = desk();
     const chosen = choose('de');
     transport.asked[0]?.reject(new RequestFailure('unavailable', 'not yet'));
@@ -65,12 +65,12 @@ describe('a language that is chosen', () => {
     answer(1, 'de');
     await connected;
     expect(heard).toEqual(['de']);
-    // Once is enough.
+    // The choice is sent only once.
     void desktop.connected();
     expect(transport.asked[2]?.params).toEqual({ ask: 'look' });
   });
 
-  it('while the app is still answering something older stays', async () => {
+  it("is not overwritten by responses to older requests", async () => {
     const { heard, desktop, choose, answer } = desk();
     const all = [desktop.connected(), choose('de'), choose('en'), choose('de')];
     for (const [nth, language] of (['en', 'de', 'en', 'de'] as const).entries()) answer(nth, language);

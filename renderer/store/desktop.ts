@@ -1,4 +1,4 @@
-/** What is set for the app around this page, as it last told; in a browser there is none. */
+/** The desktop app's settings, as last reported by the main process. */
 import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { DesktopTold } from '../../shared/contract/desktop.ts';
@@ -6,29 +6,29 @@ import type { DesktopParams } from '../../shared/contract/desktop.ts';
 import type { LanguageChoice } from '../../shared/words/language.ts';
 import type { Transport } from '../net/transport.ts';
 
-/** Null until it has told, and in a browser for ever. */
+/** Null until the first response, and always null in a browser. */
 export const useDesktop = create<{ told: DesktopTold | null }>()(() => ({ told: null }));
 
 export type Desktop = Readonly<{
-  /** Asks, and resolves with how everything is then; null where the app does not answer. Never rejects. */
+  /** Resolves with the resulting state, or null if the request fails. Never rejects. */
   ask: (asked: DesktopParams) => Promise<DesktopTold | null>;
-  /** To be called whenever the app can be reached anew: finds out what is set there. Never rejects. */
+  /** Call after every connect to synchronise the settings. Never rejects. */
   connected: () => Promise<unknown>;
 }>;
 
-/** Hears which language holds in the app, and what the system prefers. */
+/** Receives the app's language setting and the system's preferred languages. */
 export type HearLanguage = (choice: LanguageChoice, preferred: readonly string[]) => void;
 
-/** The language that is to be set by that; null: none. The app hears of it later where it cannot be reached now. */
+/** Returns the language that a request sets, or null. If such a request fails, it is resent on connect. */
 export const languageIn = (asked: DesktopParams): LanguageChoice | null =>
   asked.ask === 'change' && 'language' in asked.change ? asked.change.language : null;
 
 /**
- * What holds in the app holds in its window: `hear` is told whenever the app has told, unless another language was
- * chosen here meanwhile.
+ * Calls `onLanguage` after every response so that the window follows the app's language, unless a newer
+ * choice is still pending.
  */
 export function createDesktop(transport: Pick<Transport, 'request'>, hear: HearLanguage): Desktop {
-  /** Chosen here last, and not known to the app yet. */
+  /** The latest choice, until the app acknowledges it. */
   let untold: Readonly<{ language: LanguageChoice }> | null = null;
   const ask = async (asked: DesktopParams): Promise<DesktopTold | null> => {
     const language = languageIn(asked);
@@ -53,7 +53,7 @@ export function createDesktop(transport: Pick<Transport, 'request'>, hear: HearL
 
 export const DesktopContext = createContext<Desktop | null>(null);
 
-/** How components ask the app; null in a browser. */
+/** Returns the desktop client, or null in a browser. */
 export function useApp(): Desktop | null {
   return useContext(DesktopContext);
 }

@@ -1,52 +1,50 @@
-/** What was done from this window: told for a while, and taken back again, the last of it first. */
+/** This window's completed actions: the visible toasts and the undo stack. */
 import { create } from 'zustand';
 import type { Action } from '../../shared/contract/membership.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Many } from '../view/activity-together.ts';
 import { newKey } from './commander.ts';
 
-/** Asked for, and there was nothing to take back. */
+/** Undo was requested with an empty stack. */
 export type Nothing = Readonly<{ nothing: true }>;
 
-/** One thing was taken back: this. */
+/** A single activity was undone. */
 export type TookBack = Readonly<{ original: Activity }>;
 
 /**
- * What was done about who belongs to the shop, as it went on record and as it was asked for. `back`: what takes it back;
- * null: nothing does, and Ctrl+Z says so rather than take back what was done before.
+ * A membership change: the recorded activity, the action sent and its inverse (`back`). If there is no
+ * inverse, Ctrl+Z reports that instead of undoing an earlier action.
  */
 export type MemberDeed = Readonly<{ filed: Activity; sent: Action; back: Action | null }>;
 
-/** What was just done. */
 export type Done = Readonly<{
-  /** Of the telling. */
+  /** Toast id. */
   id: string;
   did: Activity | Many | TookBack | Nothing;
-  /** Activities that take all of it back, the latest first, as far as is known; none: it stays. */
+  /** Ids of the activities to undo, newest first; empty if the action cannot be undone. */
   undo: readonly string[];
-  /** Where it is about who belongs to the shop. */
+  /** Set for membership changes. */
   member?: MemberDeed;
 }>;
 
 export type Deeds = Readonly<{
-  /** Told at the moment, the latest last. */
+  /** Visible toasts, newest last. */
   told: readonly Done[];
-  /** Activities that are taken back together, the latest last. */
+  /** The undo stack, newest last. Each group of activities is undone together. */
   undoable: readonly (readonly string[])[];
-  /** Those of them that are about who belongs to the shop, by their ids. */
+  /** The membership changes on the stack, by activity id. */
   members: ReadonlyMap<string, MemberDeed>;
 }>;
 
-/** As many are told at a time. */
 const TOLD = 3;
-/** As many can be taken back one after the other; older ones on the activity screen. */
+/** Older actions can still be undone from the activity screen. */
 const KEPT = 50;
 
 type Attempt = Readonly<{ key: string; activities: readonly string[] }>;
-/** What was begun to be taken back, by its activities: another try with the same ones asks what became of the first. */
+/** Unsettled undo attempts by activity list, so that a retry reuses the key. */
 const attempts = new Map<string, Attempt>();
 
-/** The key by which these activities are taken back with one command, the same until that is settled. */
+/** Returns the idempotency key for undoing these activities. It is stable until the undo settles. */
 export function undoKey(...activities: readonly string[]): string {
   const together = activities.join(' ');
   const attempt = attempts.get(together) ?? { key: newKey(), activities };
@@ -54,11 +52,14 @@ export function undoKey(...activities: readonly string[]): string {
   return attempt.key;
 }
 
-/** The activities that the command with this key takes back; none: it does something else. */
+/** Returns the activities undone by the command with this key; empty if it is not an undo. */
 const takenBackBy = (key: string): readonly string[] =>
   [...attempts.values()].find((attempt) => attempt.key === key)?.activities ?? [];
 
-/** Whether any of these is being taken back. @param underWay what was sent and has no answer yet, by its key */
+/**
+ * Whether any of these activities is being undone.
+ * @param inFlight unanswered commands by key
+ */
 export function isUnderWay(activities: readonly string[], underWay: ReadonlyMap<string, unknown>): boolean {
   return [...underWay.keys()].some((key) => takenBackBy(key).some((id) => activities.includes(id)));
 }
@@ -69,7 +70,7 @@ export const useDeeds = create<Deeds>()(() => ({
   members: new Map(),
 }));
 
-/** Some take longer to be told than what was done after them. Activities are numbered. */
+/** Actions can be reported out of order, so sort by activity number. */
 const asDone = ([one = '']: readonly string[], [other = '']: readonly string[]) =>
   Number(one) - Number(other);
 
@@ -91,7 +92,7 @@ function among(deeds: Deeds['members'], undoable: Deeds['undoable']): Deeds['mem
   return new Map([...deeds].filter(([id]) => ids.has(id)));
 }
 
-/** None of it is here any more: this is another shop. */
+/** Called when the shop changes. */
 export function forgetDeeds(): void {
   attempts.clear();
   useDeeds.setState({ told: [], undoable: [], members: new Map() });
@@ -102,12 +103,11 @@ export function tellNothing(): void {
   tellDone({ id: newKey(), did: { nothing: true }, undo: [] });
 }
 
-/** Nobody needs to be told of it any more. */
 export function dismiss(id: string): void {
   useDeeds.setState(({ told }) => ({ told: told.filter((done) => done.id !== id) }));
 }
 
-/** This activity was taken back, or never can be: of what was done with it there is one less. */
+/** Removes an activity that was undone, or never can be, from the toasts and the undo stack. */
 export function forget(activity: string): void {
   for (const [together, { activities }] of attempts)
     if (activities.includes(activity)) attempts.delete(together);

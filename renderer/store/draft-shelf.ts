@@ -1,6 +1,6 @@
 /**
- * Drafts where they outlive their window: in the browser's own store for this workstation, outside the shop's records.
- * Each has a key of its own in it, so that windows side by side never write over each other's.
+ * Persists drafts in `localStorage`. Each draft has its own key, so concurrent windows never overwrite each
+ * other's.
  */
 import { z } from 'zod';
 import type { Doubt } from './desk.ts';
@@ -9,29 +9,29 @@ import type { ShopHere } from './kept-command.ts';
 
 export type DraftValues = Readonly<Record<string, string>>;
 
-/** What was typed into a form that was not sent. */
+/** The unsubmitted input of a form. */
 export type KeptDraft = Readonly<{
-  /** What it is a draft of: the same form about the same record has the same. */
+  /** Identifies the form and record that the draft belongs to. */
   of: string;
-  /** When something was typed last, epoch milliseconds. */
+  /** Time of the last edit, in epoch ms. */
   at: number;
   values: DraftValues;
   doubt: Doubt | null;
-  /** It was sent, and it is too late to ask what became of that. */
+  /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
 }>;
 
 export type DraftShelf = Readonly<{
   /**
-   * All of this shop that can be read and is not too old, the newest first; drops what is none. A clock set back makes
-   * none too old.
+   * Returns this shop's drafts, newest first, and deletes invalid or expired ones. Setting the clock back
+   * does not expire a draft.
    */
   all: () => readonly (readonly [id: string, draft: KeptDraft])[];
-  /** Keeps it, unless it is too large or there is no room; what is left out by then is the oldest. */
+  /** Stores the draft unless it is too large or storage is full. Evicts the oldest drafts above the limit. */
   put: (id: string, draft: KeptDraft) => void;
-  /** Drops it, unless it is of another shop. */
+  /** Deletes the draft unless it belongs to another shop. */
   remove: (id: string) => void;
-  /** Of all that there are, other shops' too. */
+  /** Returns the ids of all drafts, including those of other shops. */
   ids: () => readonly string[];
 }>;
 
@@ -39,7 +39,7 @@ const PREFIX = 'printraft.draft.';
 const DAY_MS = 86_400_000;
 const MAX_AGE_MS = 7 * DAY_MS;
 const MAX_DRAFTS = 24;
-/** What lets somebody in is not left lying about. */
+/** Fields that hold credentials are never persisted. */
 const SECRET = /invitation|token|secret|password|passphrase/i;
 
 const Kept = z.object({
@@ -53,16 +53,16 @@ const Kept = z.object({
 
 const withoutShop = ({ shop: _, ...draft }: KeptDraft & OfShop): KeptDraft => draft;
 
-/** It is too late to ask what became of it. */
+/** Marks a submitted draft whose outcome can no longer be looked up. */
 const lost = <D extends KeptDraft>(draft: D): D => ({ ...draft, doubt: null, lost: true });
 
-/** @param storage the window's `localStorage`; null where the browser gives none */
+/** @param storage `localStorage`, or null if it is unavailable */
 export function createDraftShelf(
   storage: Storage | null,
   shop: ShopHere,
   now: () => number = Date.now,
 ): DraftShelf {
-  /** One of a day to come was typed before the clock was set back: it is no older than now, as far as anybody knows. */
+  /** Resets a timestamp that is a day or more in the future, which means that the clock was set back. */
   const setRight = <D extends KeptDraft>(name: string, draft: D): D => {
     if (draft.at - now() < DAY_MS) return draft;
     const right = { ...(draft.doubt === null ? draft : lost(draft)), at: now() };
@@ -88,7 +88,7 @@ export function createDraftShelf(
   };
   const remove = (id: string) => {
     const kept = readKept(Kept, storage, PREFIX + id);
-    // Whoever has no shop yet types there to get into one: once that is done it is of no use in any.
+    // An onboarding draft belongs to no shop and is useless once the workstation has one.
     if (kept === null || kept.shop === '' || isOf(kept, shop())) storage?.removeItem(PREFIX + id);
   };
   return {
@@ -98,7 +98,7 @@ export function createDraftShelf(
     put(id, draft) {
       const open = Object.entries(draft.values).filter(([name]) => !SECRET.test(name));
       const kept = { ...draft, values: Object.fromEntries(open) };
-      // What was sent may be too long to be kept: that it was sent is not.
+      // If the command is too large to store, still record that it was sent.
       if (!writeKept(storage, PREFIX + id, kept, shop()) && draft.doubt !== null)
         writeKept(storage, PREFIX + id, lost(kept), shop());
       for (const [oldest] of all().slice(MAX_DRAFTS)) remove(oldest);

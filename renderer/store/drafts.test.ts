@@ -11,7 +11,7 @@ const DAY_MS = 86_400_000;
 const edit: OpenDialog = { form: 'spool.edit', id: 'S-1' };
 const closed = { dialog: null, draft: null, draftId: null };
 
-/** A browser with one store for all its windows of a workstation. */
+/** Simulates a browser whose windows share storage and locks. */
 function browser() {
   const storage = memoryStorage();
   const locks = sharedLocks();
@@ -22,13 +22,13 @@ function browser() {
     () => shop,
     () => time,
   );
-  /** @param session what the window kept for itself, as through a crash of its page */
+  /** @param session session state that survived a reload or crash */
   const open = async (session: Partial<Desk> = {}) => {
     const own = locks();
     const desk = createStore<Desk>()(() => ({ ...closed, shop: null, notices: {}, waiting: {}, ...session }));
     const claims = createClaims(own);
     const started = keepDialogs({ shelf, claims }, desk, () => time);
-    // A page that waits for another to go need not be waited for.
+    // Do not block on a page that is waiting for another page's lock.
     await Promise.race([started, new Promise((resolve) => setTimeout(resolve, 20))]);
     return {
       begin: async (dialog: OpenDialog, id: string) => {
@@ -39,7 +39,7 @@ function browser() {
       cancel: () => desk.setState(closed),
       shown: () => desk.getState(),
       session: () => desk.getState(),
-      /** It is closed, or its page crashed: nobody is asked. */
+      /** Simulates the window closing or crashing without clean-up. */
       end: () => own.end(),
       started,
     };
@@ -49,8 +49,8 @@ function browser() {
   return { open, shelf, storage, pass, join };
 }
 
-describe('what is typed in a dialog', () => {
-  it('is there when the window is opened again, with the dialog', async () => {
+describe("a draft", () => {
+  it("is restored with its dialog when the window reopens", async () => {
     const { open } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
@@ -60,7 +60,7 @@ describe('what is typed in a dialog', () => {
     expect(again.shown()).toMatchObject({ dialog: edit, draft: { values: { note: 'half a thought' } } });
   });
 
-  it('is gone when the dialog was closed, which is what cancelling and sending do', async () => {
+  it("is deleted when the dialog is cancelled or submitted", async () => {
     const { open, shelf } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
@@ -71,7 +71,7 @@ describe('what is typed in a dialog', () => {
     expect((await open()).shown().dialog).toBeNull();
   });
 
-  it('is not kept where nothing is typed, or all of it was taken back', async () => {
+  it("is not stored while the form is unchanged", async () => {
     const { open, shelf } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
@@ -82,7 +82,7 @@ describe('what is typed in a dialog', () => {
     expect(shelf.all()).toEqual([]);
   });
 
-  it('stays with the window whose page crashed, although the crashed one lets go late', async () => {
+  it("is reclaimed after a crash, even if the old lock is released late", async () => {
     const { open, shelf } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
@@ -96,7 +96,7 @@ describe('what is typed in a dialog', () => {
   });
 });
 
-it('a dialog that is closed before its draft is had leaves nothing', async () => {
+it("deletes the draft if its dialog closes before the lock is acquired", async () => {
   const { open, shelf } = browser();
   const window = await open();
   await window.begin(edit, 'd-1');
@@ -108,8 +108,8 @@ it('a dialog that is closed before its draft is had leaves nothing', async () =>
   expect(shelf.all()).toEqual([]);
 });
 
-describe('two windows side by side', () => {
-  it('have a draft each of the same form, and neither writes over the other', async () => {
+describe("two concurrent windows", () => {
+  it("keep separate drafts of the same form", async () => {
     const { open, shelf } = browser();
     const [one, other] = [await open(), await open()];
     await one.begin(edit, 'd-1');
@@ -125,7 +125,7 @@ describe('two windows side by side', () => {
     );
   });
 
-  it('do not open what the other one has open', async () => {
+  it("do not restore a draft that is open in the other window", async () => {
     const { open } = browser();
     const one = await open();
     await one.begin(edit, 'd-1');
@@ -137,7 +137,7 @@ describe('two windows side by side', () => {
     expect((await open()).shown().dialog).toBeNull();
   });
 
-  it('of which one is a copy of the other: the copy goes on under a name of its own', async () => {
+  it("use different draft ids if one duplicates the other", async () => {
     const { open, shelf } = browser();
     const one = await open();
     await one.begin(edit, 'd-1');
@@ -151,7 +151,7 @@ describe('two windows side by side', () => {
   });
 });
 
-describe('what is kept', () => {
+describe("draft storage", () => {
   const kept = {
     of: `dialog:${JSON.stringify(edit)}`,
     at: 1_000_000_000_000,
@@ -159,7 +159,7 @@ describe('what is kept', () => {
     doubt: null,
   };
 
-  it('is dropped after a week', async () => {
+  it("expires drafts after a week", async () => {
     const { open, shelf, pass } = browser();
     shelf.put('d-1', kept);
     pass(7 * DAY_MS - 1);
@@ -170,7 +170,7 @@ describe('what is kept', () => {
   });
 
   it.each(['', 'null', '{', '{"of":"x"}', '[]', JSON.stringify({ ...kept, values: { note: 1 } })])(
-    'and cannot be read is passed over: %s',
+    "ignores an unreadable draft: %s",
     async (text) => {
       const { open, storage, shelf } = browser();
       storage.setItem('printraft.draft.d-1', text);
@@ -181,7 +181,7 @@ describe('what is kept', () => {
     },
   );
 
-  it('has a command in doubt as it was sent, and no command that is none', () => {
+  it("keeps a valid unconfirmed command unchanged and drops an invalid one", () => {
     const { shelf } = browser();
     const doubt = { key: 'key-1', command: { type: 'job.start', id: 'J-1' } } as const;
     shelf.put('d-1', { ...kept, doubt });
@@ -189,7 +189,7 @@ describe('what is kept', () => {
     expect(shelf.all()).toEqual([['d-1', { ...kept, doubt }]]);
   });
 
-  it('does not get younger by being found again', async () => {
+  it("does not update the timestamp when a draft is restored", async () => {
     const { open, shelf, pass } = browser();
     shelf.put('d-1', kept);
     pass(DAY_MS);
@@ -200,7 +200,7 @@ describe('what is kept', () => {
     expect(shelf.all()[0]?.[1].at).toBe(kept.at + DAY_MS);
   });
 
-  it('is not asked about once the shop may have forgotten it, as it would be done again', async () => {
+  it("stops offering a retry before the idempotency key can expire", async () => {
     const { open, shelf, pass } = browser();
     const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
     shelf.put('d-1', { ...kept, doubt });
@@ -215,7 +215,7 @@ describe('what is kept', () => {
   it.each([
     ['1 hour', DAY_MS / 24],
     ['a month', 30 * DAY_MS],
-  ])('is there after the clock was set back by %s, and for a week from then on', async (_, back) => {
+  ])("keeps a draft for a week after the clock is set back by %s", async (_, back) => {
     const { open, shelf, pass } = browser();
     shelf.put('d-1', kept);
     pass(-back);
@@ -226,7 +226,7 @@ describe('what is kept', () => {
     expect((await open()).shown().dialog).toBeNull();
   });
 
-  it('tells nothing of how long ago it was sent where the clock was set back by days: it is not asked about', () => {
+  it("offers no retry after the clock is set back by days", () => {
     const { shelf, pass } = browser();
     const doubt = { key: 'key-1', command: { type: 'spool.edit', id: 'S-1', note: 'n' } } as const;
     shelf.put('d-1', { ...kept, doubt });
@@ -234,7 +234,7 @@ describe('what is kept', () => {
     expect(shelf.all()[0]?.[1]).toMatchObject({ values: kept.values, doubt: null, lost: true });
   });
 
-  it('is not much, and what is left out is the oldest', () => {
+  it("evicts the oldest drafts and rejects oversized ones", () => {
     const { shelf } = browser();
     for (let n = 0; n < 40; n += 1) shelf.put(`d-${n}`, { ...kept, at: kept.at + n });
     expect(shelf.all().map(([id]) => id)).toEqual(Array.from({ length: 24 }, (_, n) => `d-${39 - n}`));
@@ -242,7 +242,7 @@ describe('what is kept', () => {
     expect(shelf.all().map(([id]) => id)).not.toContain('large');
   });
 
-  it('tells that it was sent also where what was sent is too long to be kept', () => {
+  it("records a submission even if the command is too large to store", () => {
     const { shelf } = browser();
     const printer = { type: 'printer.create', maker: 'Bambu Lab', model: 'X1C' } as const;
     const command = { type: 'batch', commands: Array.from({ length: 600 }, () => printer) } as const;
@@ -251,14 +251,14 @@ describe('what is kept', () => {
     expect(shelf.all()[0]?.[1]).toMatchObject({ doubt: null, lost: true });
   });
 
-  it('is nothing that lets somebody in', () => {
+  it("never stores credentials", () => {
     const { shelf, storage } = browser();
     shelf.put('d-1', { ...kept, values: { name: 'Laser-PC', invitation: 'ABCD', deviceToken: 'xyz' } });
     expect(storage.getItem('printraft.draft.d-1')).not.toMatch(/ABCD|xyz/);
     expect(shelf.all()[0]?.[1].values).toEqual({ name: 'Laser-PC' });
   });
 
-  it('is of a dialog that there is, about what it is about', () => {
+  it("accepts only known dialogs with valid parameters", () => {
     expect(dialogOf(kept.of)).toEqual(edit);
     for (const of of [
       'form:x',
@@ -270,14 +270,14 @@ describe('what is kept', () => {
   });
 });
 
-describe('what was typed in one shop', () => {
-  it('opens in no other one, and is there when this is the shop again', async () => {
+describe("drafts and shops", () => {
+  it("restores a draft only in its own shop", async () => {
     const { open, shelf, join } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
     window.type({ note: 'of the other spool S-1' });
     join('shop-b');
-    // As a window does that finds itself in another shop.
+    // A window closes its dialog when the shop changes.
     window.cancel();
     expect(shelf.all()).toEqual([]);
     const there = await open();
@@ -290,7 +290,7 @@ describe('what was typed in one shop', () => {
     });
   });
 
-  it('is shown nowhere while nobody knows which shop this is', async () => {
+  it("lists no drafts while the shop is unknown", async () => {
     const { shelf, open, join } = browser();
     const window = await open();
     await window.begin(edit, 'd-1');
@@ -299,14 +299,14 @@ describe('what was typed in one shop', () => {
     expect(shelf.all()).toEqual([]);
   });
 
-  it('is taken as of this shop where an older program did not say', () => {
+  it("assigns a legacy draft without a shop id to the current shop", () => {
     const { shelf, storage } = browser();
     const kept = { of: `dialog:${JSON.stringify(edit)}`, at: 1_000_000_000_000, values: {}, doubt: null };
     storage.setItem('printraft.draft.d-1', JSON.stringify(kept));
     expect(shelf.all()).toEqual([['d-1', kept]]);
   });
 
-  it('to get into it is of no use there', () => {
+  it("discards an onboarding draft after joining a shop", () => {
     const { shelf, storage, join } = browser();
     join('');
     shelf.put('d-1', { of: 'dialog:{"form":"shop.enter"}', at: 1_000_000_000_000, values: {}, doubt: null });
@@ -317,7 +317,7 @@ describe('what was typed in one shop', () => {
   });
 });
 
-it('where a browser has no locks a window keeps to itself', async () => {
+it("does not persist drafts without Web Locks", async () => {
   const shelf = createDraftShelf(memoryStorage(), () => 'shop-a');
   const desk = createStore<Desk>()(() => ({ ...closed, shop: null, notices: {}, waiting: {} }));
   await keepDialogs({ shelf, claims: createClaims(null) }, desk);

@@ -1,8 +1,7 @@
 /**
- * Drafts that outlive their window: what is typed in a form is as it was after the page crashed, was closed and opened,
- * or its computer was restarted. Each open form has a draft of its own (`draft-shelf.ts`), held by its page (`claims.ts`):
- * two windows with the same form never meet in one, and what is held by none is opened by the next window, or offered in
- * that form. Cancel forgets; a closed window does not.
+ * Restores form input after a crash, a closed window or a restart. Each open form has its own draft, locked
+ * by its page, so two windows never share one. An orphaned draft is opened by the next window or offered in
+ * the same form. Cancelling discards a draft; closing the window does not.
  */
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
@@ -18,7 +17,7 @@ import { dropFiles } from './kept-file.ts';
 import { shopHere } from './shop-here.ts';
 
 const text = z.string();
-/** What each dialog is about; the compiler asks for a new one. */
+/** The parameters of each dialog. The mapped type keeps this exhaustive. */
 const ABOUT: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'printer.create': {},
   'filament.create': {},
@@ -57,13 +56,13 @@ const Form = z.object({ form: z.enum(Object.keys(ABOUT) as OpenDialog['form'][])
 const DIALOG = 'dialog:';
 const ofDialog = (dialog: OpenDialog) => DIALOG + JSON.stringify(dialog);
 
-/** The dialog that a draft is of, if it is of one. */
+/** Parses a draft's `of` key. Returns null if it is not a valid dialog. */
 export function dialogOf(of: string): OpenDialog | null {
   if (!of.startsWith(DIALOG)) return null;
   try {
     const found: unknown = JSON.parse(of.slice(DIALOG.length));
     const { form } = Form.parse(found);
-    // Each form with what it is about, as the table has it; the compiler cannot see that across a union.
+    // The table pairs each form with its parameters, which TypeScript cannot correlate across the union.
     return z.object({ form: z.literal(form), ...ABOUT[form] }).parse(found) as unknown as OpenDialog;
   } catch {
     return null;
@@ -72,14 +71,14 @@ export function dialogOf(of: string): OpenDialog | null {
 
 export type Drafts = Readonly<{ shelf: DraftShelf; claims: Claims }>;
 
-/** Nobody's drafts of that, the newest first; the first that can be claimed, is. */
+/** Locks and returns the newest orphaned draft that matches. */
 async function adopt(
   { shelf, claims }: Drafts,
   wanted: (draft: KeptDraft) => boolean,
 ): Promise<readonly [id: string, draft: KeptDraft] | null> {
   for (const [id, draft] of shelf.all()) {
     if (claims.has(id) || !wanted(draft) || !(await claims.take(id))) continue;
-    // Whoever had it may have sent it meanwhile.
+    // The previous owner may have submitted it in the meantime.
     const still = shelf.all().find(([each]) => each === id);
     if (still) return still;
     claims.release(id);
@@ -94,7 +93,7 @@ const isSame = (kept: KeptDraft | undefined, { values, doubt, lost }: Draft) =>
 
 type Desk = Pick<typeof useDesk, 'getState' | 'setState' | 'subscribe'>;
 
-/** Keeps the open dialog's draft from now on, and opens what a window that is gone has left. */
+/** Starts persisting the open dialog's draft, and restores one left by a closed window. */
 export async function keepDialogs(drafts: Drafts, desk: Desk, now: () => number = Date.now): Promise<void> {
   const { shelf, claims } = drafts;
   const put = () => {
@@ -102,7 +101,7 @@ export async function keepDialogs(drafts: Drafts, desk: Desk, now: () => number 
     if (dialog === null || draftId === null || !claims.has(draftId)) return;
     const isEmpty = draft === null || (draft.doubt === null && Object.keys(draft.values).length === 0);
     if (isEmpty) shelf.remove(draftId);
-    // Found again is not typed again: it does not get younger by that.
+    // Restoring a draft must not update its timestamp.
     else if (!isSame(shelf.all().find(([id]) => id === draftId)?.[1], draft))
       shelf.put(draftId, { of: ofDialog(dialog), at: now(), ...draft });
   };
@@ -110,7 +109,7 @@ export async function keepDialogs(drafts: Drafts, desk: Desk, now: () => number 
     const isOurs = await claims.take(id, patienceMs);
     if (!isOurs || desk.getState().draftId === id) put();
     else {
-      // Its dialog was closed meanwhile.
+      // The dialog was closed while waiting for the lock.
       shelf.remove(id);
       claims.release(id);
     }
@@ -127,12 +126,12 @@ export async function keepDialogs(drafts: Drafts, desk: Desk, now: () => number 
 
   const { dialog, draftId: own } = desk.getState();
   if (dialog !== null && own === null) {
-    // Opened by a page of a build before drafts had names.
+    // The dialog was opened by an older build without draft ids.
     desk.setState({ draftId: newKey() });
     return;
   }
   if (own !== null) {
-    // A window that is a copy of another one leaves that its draft.
+    // A duplicated tab leaves the draft to the original and takes a new id.
     if (!(await claim(own, LET_GO_MS)) && desk.getState().draftId === own)
       desk.setState({ draftId: newKey() });
     return;
@@ -158,12 +157,12 @@ const here: Drafts = {
   claims: browserClaims,
 };
 
-/** As `keepDialogs`, for this window, which knows its shop by now. */
+/** Runs `persistDrafts` for this window. Call once the shop is known. */
 export const startDrafts = (): Promise<void> => keepDialogs(here, useDesk);
 
 export type Offered = Readonly<{ at: number; goOn: () => void; forget: () => void }>;
 
-/** What another window left of the open dialog's form about the same record, while nothing is typed in this one. */
+/** Returns an orphaned draft of the open form and record, if the form was opened empty. */
 export function useOffered(): Offered | null {
   const [left, setLeft] = useState<readonly [string, KeptDraft] | null>(null);
   useEffect(() => {

@@ -10,11 +10,11 @@ const open = (own: Parameters<typeof createFiles>[1] = null) => {
 };
 const asked = async ({ asked: requests }: ReturnType<typeof fakeTransport>) => {
   await vi.waitFor(() => expect(requests).toHaveLength(1));
-  return requests[0]!; // Just waited for.
+  return requests[0]!; // Checked by `waitFor` above.
 };
 
-describe('a file is looked at', () => {
-  it('with all of its bytes', async () => {
+describe("import preview", () => {
+  it("sends every byte of the file", async () => {
     const { transport, files } = open();
     const bytes = Uint8Array.from({ length: 100_000 }, (_, n) => n % 256);
     void files.look(new Blob([bytes]), 'jobs');
@@ -24,7 +24,7 @@ describe('a file is looked at', () => {
     expect((params as { file: string }).file === Buffer.from(bytes).toString('base64')).toBe(true);
   });
 
-  it('and what is in the way of that is told', async () => {
+  it("reports why a file cannot be previewed", async () => {
     const { transport, files } = open();
     const large = await files.look(new Blob([new Uint8Array(MAX_FILE_BYTES + 1)]), null);
     expect(large).toMatchObject({
@@ -38,8 +38,8 @@ describe('a file is looked at', () => {
   });
 });
 
-describe('records are kept as a file', () => {
-  it('by a browser itself', async () => {
+describe("export", () => {
+  it("downloads the file in a browser", async () => {
     const save = vi.fn();
     const fetched = vi.fn(() => Promise.resolve(new Response('ID\r\n')));
     const { files } = open({ fetch: fetched, save });
@@ -51,14 +51,14 @@ describe('records are kept as a file', () => {
     expect(await content.text()).toMatch(/^\uFEFF?what\r\n'=1\+1\r\n$/);
   });
 
-  it('or not, and why', async () => {
+  it("reports why a download failed", async () => {
     const refused = open({ fetch: () => Promise.resolve(new Response('', { status: 503 })), save: vi.fn() });
     expect(await refused.files.save('everything')).toEqual({ code: 'answered', status: 503 });
     const lost = open({ fetch: () => Promise.reject(new TypeError('lost')), save: vi.fn() });
     expect(await lost.files.save('jobs')).toEqual({ code: 'unreached' });
   });
 
-  it('by the app, which asks its user', async () => {
+  it("delegates to the save dialog in the desktop app", async () => {
     const { transport, files } = open();
     const saving = files.save('jobs');
     const { request, params, resolve } = await asked(transport);

@@ -1,4 +1,4 @@
-/** Files in and out of this window: what one would bring in, and records kept as one. */
+/** Previews file imports and exports records to files. */
 import { createContext, useContext } from 'react';
 import { EXPORT_START, isExport, withoutHistory } from '../../shared/contract/everything.ts';
 import { type ExportName, exportFileName, type FileKind, type Planned } from '../../shared/contract/files.ts';
@@ -10,16 +10,15 @@ import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
 import type { SaveFile } from './save-file.ts';
 
-/** Why a file could not be looked at; `failed`: the workstation's own words. */
+/** Why a file could not be previewed. `failed` carries the workstation's message. */
 export type NotLooked = Readonly<
   | { code: 'tooLarge'; bytes: number }
   | { code: 'unreadable' | 'unavailable' | 'internal' | 'unknown' }
   | { code: 'failed'; message: string }
 >;
-/** What became of a look at a file. */
 export type Looked = Readonly<{ ok: true; planned: Planned }> | Readonly<{ ok: false; why: NotLooked }>;
 
-/** Why records were not kept as a file; `said`: by the app, which asked its user. */
+/** Why an export failed. `said` carries the desktop app's message. */
 export type NotSaved = Readonly<
   | { code: 'unreached' | 'unknown' | 'tooMany' }
   | { code: 'answered'; status: number }
@@ -27,19 +26,25 @@ export type NotSaved = Readonly<
 >;
 
 export type Files = Readonly<{
-  /** What a file is and would do. Never rejects. @param kind null where it is to be recognised */
+  /**
+   * Returns the file's import plan. Never rejects.
+   * @param kind null to detect it
+   */
   look: (file: Blob, kind: FileKind | null) => Promise<Looked>;
-  /** Keeps records as a file. Resolves with what went wrong, or null. */
+  /** Exports records. Resolves with the error, or null on success. */
   save: (what: ExportName) => Promise<NotSaved | null>;
-  /** The same for a table of this page's own. @param rows its header first */
+  /**
+   * Like `save`, for a table built by this page.
+   * @param rows the header row comes first
+   */
   saveActivity: (rows: readonly (readonly string[])[]) => Promise<NotSaved | null>;
 }>;
 
-/** What is around the rows of a request. */
+/** Allowance for the request envelope. */
 const OVERHEAD = 1_024;
 const UNREACHED: NotSaved = { code: 'unreached' };
 
-/** @param own how a browser keeps a file; null in the app, which asks its user itself */
+/** @param browser download functions; null in the desktop app, which shows its own save dialog */
 export function createFiles(
   transport: Pick<Transport, 'request'>,
   own: Readonly<{ fetch: typeof fetch; save: SaveFile }> | null,
@@ -73,7 +78,7 @@ export function createFiles(
       if (own === null) return saveByApp({ what });
       const path = what === 'everything' ? '' : `/${what}`;
       try {
-        // What the screens show, also where the shop is reading only.
+        // A local read matches the screens and also works while the shop is read-only.
         const answer = await own.fetch(`/api/v2/export${path}?consistency=local`);
         if (!answer.ok) return { code: 'answered', status: answer.status };
         own.save(exportFileName(what), await answer.blob());
@@ -105,16 +110,16 @@ function whyNot(error: unknown): NotLooked {
   return code === 'unavailable' || code === 'internal' ? { code } : { code: 'failed', message };
 }
 
-/** The file itself; of an export of everything, what is no history. */
+/** Strips the history from a full export. Other files are returned unchanged. */
 async function toSend(file: Blob): Promise<Blob> {
   const start = new Uint8Array(await file.slice(0, EXPORT_START.length).arrayBuffer());
   return isExport(start) ? new Blob([drain(withoutHistory(await file.text()))]) : file;
 }
 
-/** As many bytes are made letters at once: each is an argument. */
+/** Limits the number of arguments passed to `String.fromCharCode`. */
 const AT_A_TIME = 32_768;
 
-/** Null where it cannot be read. */
+/** Returns null if the file cannot be read. */
 async function base64Of(file: Blob): Promise<string | null> {
   try {
     const bytes = new Uint8Array(await file.arrayBuffer());
@@ -129,9 +134,8 @@ async function base64Of(file: Blob): Promise<string | null> {
 
 export const FilesContext = createContext<Files | null>(null);
 
-/** How components bring files in and keep records as files. */
 export function useFiles(): Files {
   const files = useContext(FilesContext);
-  if (!files) throw new Error('There is no FilesContext around this component.');
+  if (!files) throw new Error('Missing FilesContext provider.');
   return files;
 }

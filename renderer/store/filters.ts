@@ -1,4 +1,4 @@
-/** What each screen lets through; kept while another screen is looked at. */
+/** Each screen's filters, preserved across navigation. */
 import { create } from 'zustand';
 import type { ActivityFilter } from '../view/activity.ts';
 import type { FilamentFilter } from '../view/filaments.ts';
@@ -19,7 +19,6 @@ export const useFilters = create<Filters>()(() => ({
   jobs: { status: 'All', search: '' },
 }));
 
-/** Changes what the screen lets through. */
 export function setFilter<S extends keyof Filters>(screen: S, changed: Partial<Filters[S]>): void {
   useFilters.setState((filters) => ({ [screen]: { ...filters[screen], ...changed } }));
 }

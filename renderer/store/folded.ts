@@ -1,4 +1,4 @@
-/** Which groups of printers are folded up. Kept by this browser, like the theme. */
+/** The collapsed printer groups, persisted in `localStorage`. */
 import { create } from 'zustand';
 import { z } from 'zod';
 
@@ -23,6 +23,6 @@ export function fold(group: string, folded: boolean): void {
   try {
     localStorage.setItem(KEY, JSON.stringify([...groups]));
   } catch {
-    // Not kept, then: it holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }

@@ -43,7 +43,7 @@ function opened() {
 const named = (...ids: readonly string[]): readonly Job[] => ids.map((id) => aJob({ id }));
 const page = (records: readonly Job[], next: number | null) => ({ records, next, length: 100 });
 
-it('shows what is found as it is found, and how far the workstation has looked', async () => {
+it("reports results and progress incrementally", async () => {
   const { history, question, ids } = opened();
   history.look(forText('j-'));
   const first = await question(0);
@@ -59,7 +59,7 @@ it('shows what is found as it is found, and how far the workstation has looked',
   expect(history.store.getState().looked).toEqual({ through: 100, of: 100 });
 });
 
-it('of what is typed meanwhile asks for the last alone, and shows nothing of the others', async () => {
+it("sends only the latest query and discards stale results", async () => {
   const { history, asked, question, ids } = opened();
   history.look(forText('j'));
   const first = await question(0);
@@ -75,7 +75,7 @@ it('of what is typed meanwhile asks for the last alone, and shows nothing of the
   expect(asked).toHaveLength(2);
 });
 
-it('keeps in sight what still matches until the answer is there', async () => {
+it("keeps results that still match until the response arrives", async () => {
   const { history, question, ids } = opened();
   history.look(forText('j'));
   (await question(0)).answer(page(named('J-1', 'J-2'), null));
@@ -86,7 +86,7 @@ it('keeps in sight what still matches until the answer is there', async () => {
   expect(ids()).toEqual([]);
 });
 
-it('stops when there is a screenful, and looks on when asked to', async () => {
+it("stops after one page of results and loads more on demand", async () => {
   const { history, asked, question, ids } = opened();
   history.look(forText('j'));
   const many = named(...Array.from({ length: 50 }, (_, n) => `J-${n}`));
@@ -102,7 +102,7 @@ it('stops when there is a screenful, and looks on when asked to', async () => {
   expect(asked).toHaveLength(2);
 });
 
-it('says that the workstation could not be asked, and goes on from there when asked to', async () => {
+it("reports a failure and resumes from the same position", async () => {
   const { history, question, ids } = opened();
   history.look(forText('j'));
   (await question(0)).answer(page(named('J-1'), 60));
@@ -116,7 +116,7 @@ it('says that the workstation could not be asked, and goes on from there when as
   await vi.waitFor(() => expect(history.store.getState()).toMatchObject({ failed: false, looking: false }));
 });
 
-it('takes in what is filed meanwhile, in front of the others', async () => {
+it("prepends newly archived jobs", async () => {
   const { history, replica, question, ids } = opened();
   const stop = history.follow();
   history.look(forText('j'));
@@ -128,7 +128,7 @@ it('takes in what is filed meanwhile, in front of the others', async () => {
   stop();
 });
 
-it('looks on by itself once the workstation is back', async () => {
+it("resumes automatically after reconnecting", async () => {
   const { history, replica, question, ids } = opened();
   const stop = history.follow();
   history.look(forText('j'));

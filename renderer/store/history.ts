@@ -1,7 +1,6 @@
 /**
- * A search through jobs that are long over, as a screen shows it: the newest that match first, more of them as the
- * workstation finds them, and how far it has looked. One question is under way at a time: whoever types on waits for
- * one moment of looking at most, and what was found for other words is never shown.
+ * Incremental search of archived jobs, newest first, with progress. One request is in flight at a time, so a
+ * new query waits for at most one response. Stale results are never shown.
  */
 import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
@@ -13,25 +12,24 @@ import type { Replica } from './replica.ts';
 export type HistoryView = Readonly<{
   found: readonly Job[];
   looking: boolean;
-  /** The workstation could not be asked. */
+  /** Whether the last request failed. */
   failed: boolean;
-  /** How many jobs there are to look through, and how many of them were; null until the first answer. */
+  /** Jobs scanned so far and in total; null until the first response. */
   looked: Readonly<{ through: number; of: number }> | null;
 }>;
 
 export type History = Readonly<{
   store: StoreApi<HistoryView>;
-  /** Looks for something else from now on; null: for nothing. */
+  /** Starts a new search; null clears it. */
   look: (query: HistoryQuery | null) => void;
-  /** Looks on: for more, or where it could not. */
+  /** Loads more results, or retries after a failure. */
   more: () => void;
-  /** Takes in what is filed meanwhile, and looks on once the workstation can be asked again, until the returned function is called. */
+  /** Adds newly archived jobs and retries after a reconnect, until the returned function is called. */
   follow: () => () => void;
 }>;
 
-/** Found at a time. */
 const STEP = 50;
-/** What is filed meanwhile is asked for at most this often. */
+/** Minimum interval between checks for newly archived jobs. */
 const PAUSE_MS = 2_000;
 
 const NOTHING: HistoryView = { found: [], looking: false, failed: false, looked: null };
@@ -43,7 +41,7 @@ export function openHistory(
 ): History {
   const store = createStore<HistoryView>(() => NOTHING);
   let query: HistoryQuery | null = null;
-  /** Where to go on; null: at the newest. */
+  /** The cursor; null starts at the newest job. */
   let next: number | null = null;
   let goal = STEP;
   let asking = false;
@@ -58,7 +56,7 @@ export function openHistory(
       try {
         const answer = await search(asked, next, room);
         if (query !== asked) continue;
-        // What was filed meanwhile may have been taken in.
+        // A refresh may already have added some of these jobs.
         const found = distinct([...(isFirst ? [] : store.getState().found), ...answer.records]);
         next = answer.next;
         const looked = { through: answer.length - (next ?? 0), of: answer.length };
@@ -87,7 +85,7 @@ export function openHistory(
       goal = STEP;
       if (wanted === null) store.setState(NOTHING);
       else {
-        // What still matches stays in sight until the answer is here.
+        // Keep the results that still match until the response arrives.
         const still = wordsIn(wantedIn(wanted.text));
         const { tables } = replica.getState();
         store.setState(({ found }) => ({
@@ -107,7 +105,7 @@ export function openHistory(
           const { records } = await search(asked, null, STEP);
           if (query === asked) store.setState(({ found }) => ({ found: distinct([...records, ...found]) }));
         } catch {
-          // It is asked again with the next change.
+          // Retried on the next change.
         }
       };
       const unsubscribe = replica.subscribe((now, before) => {
@@ -123,7 +121,7 @@ export function openHistory(
   };
 }
 
-/** Of a job that was found in two versions the first, which is the newer one. */
+/** Removes duplicates, keeping the first (newer) version of each job. */
 function distinct(jobs: readonly Job[]): readonly Job[] {
   const byId = new Map<string, Job>();
   for (const job of jobs) if (!byId.has(job.id)) byId.set(job.id, job);

@@ -1,10 +1,10 @@
-/** How jobs are looked at: as a table or a board, which this browser keeps; and when they have to have been over. */
+/** The jobs screen's layout (table or board, persisted) and its completion date range. */
 import { create } from 'zustand';
 
 export const JOB_VIEWS = ['table', 'board'] as const;
 export type JobView = (typeof JOB_VIEWS)[number];
 
-/** `view`; and days as `2026-11-28`, the last one included; empty: whenever. */
+/** `from` and `to` are inclusive dates such as `2026-11-28`; empty means unbounded. */
 export type JobsView = Readonly<{ view: JobView; from: string; to: string }>;
 
 const KEY = 'printraft.jobs';
@@ -25,7 +25,7 @@ export function chooseJobView(view: JobView): void {
   try {
     localStorage.setItem(KEY, view);
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }
 

@@ -1,25 +1,25 @@
 /**
- * The file that somebody chose, where it outlives its window: in the browser's own database, outside the shop's records,
- * under the id of the draft that names it (`drafts.ts`). Whatever goes wrong here costs no more than choosing it again.
+ * Persists a draft's chosen file in IndexedDB, keyed by draft id. Best effort: after a failure the user only
+ * has to choose the file again.
  */
 import { createStore, delMany, get, keys, set } from 'idb-keyval';
 
 let opened: ReturnType<typeof createStore> | null = null;
-/** Throws where the browser has none. */
+/** Throws if IndexedDB is unavailable. */
 const files = () => (opened ??= createStore('printraft', 'files'));
 
-/** Never rejects. @param draft null: there is none */
+/** Does nothing if `draftId` is null. Never rejects. */
 export async function keepFile(draft: string | null, file: File): Promise<void> {
   if (draft === null) return;
   try {
     await set(draft, file, files());
   } catch {
-    // No room, or a browser that keeps nothing: nor is the one before this to be taken for it.
+    // Storage is full or unavailable. Delete the previous file so that it is not restored instead.
     await dropFiles((id) => id === draft);
   }
 }
 
-/** As it was when it was chosen; null: there is none, or none that can be had. Never rejects. */
+/** Returns the file as it was when chosen, or null if it is unavailable. Never rejects. */
 export async function keptFile(draft: string): Promise<File | null> {
   try {
     return (await get<File>(draft, files())) ?? null;
@@ -28,12 +28,12 @@ export async function keptFile(draft: string): Promise<File | null> {
   }
 }
 
-/** Drops all of which `isGone` holds, by the ids of their drafts. Never rejects. */
+/** Deletes the files whose draft id satisfies `isStale`. Never rejects. */
 export async function dropFiles(isGone: (draft: string) => boolean): Promise<void> {
   try {
     const gone = (await keys<string>(files())).filter(isGone);
     if (gone.length > 0) await delMany(gone, files());
   } catch {
-    // Another time.
+    // Left for the next clean-up.
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The language of this window: the system's, or one that somebody chose. Kept by this browser, like the theme; in the
- * app, where menus and notifications speak too, the app's settings have the last word (`desktop.ts`).
+ * This window's language: the system's or the user's choice, persisted in `localStorage`. In the desktop app,
+ * the app setting takes precedence because it also covers menus and notifications.
  */
 import { create } from 'zustand';
 import { LANGUAGE_CHOICES, speechFor } from '../../shared/words/language.ts';
@@ -21,7 +21,7 @@ function stored(): LanguageChoice {
 
 type Speaking = Readonly<{
   choice: LanguageChoice;
-  /** BCP 47 tags of the system, the dearest first. */
+  /** The system's BCP 47 tags, most preferred first. */
   preferred: readonly string[];
   words: Words;
 }>;
@@ -32,28 +32,28 @@ export const useLanguage = create<Speaking>()(() => {
   return { choice, preferred, words: createWords(speechFor(choice, preferred)) };
 });
 
-/** What a component says its texts, amounts and times with; it is drawn anew in another language. */
+/** Returns the translator. The component re-renders when the language changes. */
 export function useWords(): Words {
   return useLanguage(({ words }) => words);
 }
 
-/** Says to browser and screen reader in which language the page is. */
+/** Sets the document language for the browser and screen readers. */
 export function applyLanguage({ locale }: Words): void {
   document.documentElement.lang = locale;
 }
 
-/** @param preferred where somebody knows the system better than the browser does */
+/** @param preferred overrides the system languages reported by the browser */
 export function chooseLanguage(choice: LanguageChoice, preferred?: readonly string[]): void {
   const known = useLanguage.getState();
   const speech = speechFor(choice, preferred ?? known.preferred);
   const isSame = speech.language === known.words.language && speech.locale === known.words.locale;
-  // Other words would draw everything anew.
+  // A new translator would re-render everything.
   const words = isSame ? known.words : createWords(speech);
   useLanguage.setState({ choice, preferred: preferred ?? known.preferred, words });
   applyLanguage(words);
   try {
     localStorage.setItem(KEY, choice);
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }

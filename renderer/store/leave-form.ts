@@ -1,8 +1,11 @@
-/** Closes a form of which it may not be known what became of what it sent. */
+/** Closes a form whose submission may still be unconfirmed. */
 import { closeDialog, type Doubt, setNotice } from './desk.ts';
 import { unanswered } from './unanswered.ts';
 
-/** @param doubt asked about over every screen from then on, and by the next window; null: there is none @param text says what it is about */
+/**
+ * @param unconfirmed if not null, is persisted and offered for retry in a page-level notice
+ * @param text the text of that notice
+ */
 export function leaveForm(doubt: Doubt | null, text: string): void {
   closeDialog();
   if (doubt === null) return;

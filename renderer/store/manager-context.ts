@@ -7,22 +7,22 @@ import type { TellingManager } from './telling-members.ts';
 export const ManagerContext = createContext<TellingManager | null>(null);
 
 export type Managing = Readonly<{
-  /** Whether an answer is waited for. */
+  /** Whether a request is in flight. */
   busy: boolean;
-  /** What was wrong with the last one; null: nothing. */
+  /** The last request's error, or null. */
   sentence: string | null;
-  /** Asks, and resolves to the answer, in the language of this window. */
+  /** Sends the action and resolves with the localised result. */
   manage: (action: Action) => Promise<Managed>;
 }>;
 
-/** What changes who belongs to the shop, and takes that back. */
+/** Returns the client that makes and undoes membership changes. */
 export function useManager(): TellingManager {
   const manager = useContext(ManagerContext);
-  if (!manager) throw new Error('There is no ManagerContext around this component.');
+  if (!manager) throw new Error('Missing MembershipClientContext provider.');
   return manager;
 }
 
-/** How a component changes who belongs to the shop: one thing after the other. */
+/** Runs membership actions one at a time, with busy and error state. */
 export function useManaging(): Managing {
   const manager = useManager();
   const words = useWords();

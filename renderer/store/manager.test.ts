@@ -5,8 +5,8 @@ import { RequestFailure } from '../net/transport.ts';
 import { fakeTransport } from '../testing/transport.ts';
 import { createManager } from './manager.ts';
 
-describe('a change of who belongs', () => {
-  it('is asked of the workstation, whose answer is told', async () => {
+describe("MembershipClient", () => {
+  it("sends the action and returns the response", async () => {
     const transport = fakeTransport();
     const answer = createManager(transport).manage({ action: 'approve', id: 'r-1' });
     expect(transport.asked[0]).toMatchObject({
@@ -17,7 +17,7 @@ describe('a change of who belongs', () => {
     expect(await answer).toEqual(DONE);
   });
 
-  it('is asked under the name that was picked', () => {
+  it("includes the selected operator", () => {
     const transport = fakeTransport();
     void createManager(transport, () => 'Ada').manage({ action: 'leave' });
     expect(transport.asked[0]).toMatchObject({ params: { operator: 'Ada' } });
@@ -27,7 +27,7 @@ describe('a change of who belongs', () => {
     ['unavailable', 'The shop cannot save changes right now. Try again later.'],
     ['unknownOutcome', 'The connection was lost. The change may or may not have been saved.'],
     ['badRequest', 'name: must not be empty'],
-  ])('that fails by %s is a sentence', async (code, sentence) => {
+  ])("turns a %s failure into a message", async (code, sentence) => {
     const transport = fakeTransport();
     const answer = createManager(transport).manage({ action: 'leave' });
     transport.asked[0]!.reject(new RequestFailure(code, 'name: must not be empty'));

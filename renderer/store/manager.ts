@@ -1,4 +1,4 @@
-/** Asks the workstation to change who belongs to the shop, and says what became of it. */
+/** Sends membership changes to the workstation. */
 import type { Action, Managed } from '../../shared/contract/membership.ts';
 import { memberSaid } from '../../shared/contract/membership-words.ts';
 import type { MembershipSaid } from '../../shared/contract/membership-words.ts';
@@ -6,11 +6,13 @@ import { RequestFailure } from '../net/transport.ts';
 import type { Transport } from '../net/transport.ts';
 
 export type Manager = Readonly<{
-  /** Never rejects: whatever went wrong is a sentence as workstations say it, under a code of its own. */
+  /**
+   * Never rejects. Failures resolve with a code and message, in the same shape as the workstation's refusals.
+   */
   manage: (action: Action) => Promise<Managed>;
 }>;
 
-/** @param operator who works here now, or empty */
+/** @param operator returns the current operator, or an empty string */
 export function createManager(
   transport: Pick<Transport, 'request'>,
   operator: () => string = () => '',

@@ -1,6 +1,6 @@
 /**
- * What can be done about who belongs to the shop: what goes on record of it, and what takes it back. The shop's own undo is
- * for its records alone, so here the opposite is done. Pure.
+ * Maps membership actions to their activities and inverses. The undo command covers only records, so a
+ * membership change is undone by sending its inverse.
  */
 import type { Member } from '../../shared/contract/health.ts';
 import { type Action, type Managed, type Refused, refusedBy } from '../../shared/contract/membership.ts';
@@ -13,7 +13,10 @@ export type Members = readonly Pick<Member, 'id' | 'name' | 'pinned'>[];
 const nameOf = (id: string, members: Members): string | undefined =>
   members.find((member) => member.id === id)?.name;
 
-/** How the activity is known that an action files; null: of this one nothing is told. @param members as before it */
+/**
+ * Returns a predicate for the activity that `action` records, or null if the action gets no toast.
+ * @param members the members before the action
+ */
 export function filedFor(action: Action, members: Members): ((activity: Activity) => boolean) | null {
   const is = (kind: string, isNoted: (note: string) => boolean) => (activity: Activity) =>
     activity.action === `member.${kind}` && isNoted(activity.note);
@@ -34,7 +37,10 @@ export function filedFor(action: Action, members: Members): ((activity: Activity
   }
 }
 
-/** What takes it back; null: nothing does. @param members as before it */
+/**
+ * Returns the inverse action, or null if there is none.
+ * @param members the members before the action
+ */
 export function opposite(action: Action, answer: Managed, members: Members): Action | null {
   if (action.action === 'invite')
     return answer.ok && answer.invitation !== null ? { action: 'revoke', id: answer.invitation.id } : null;
@@ -45,7 +51,7 @@ export function opposite(action: Action, answer: Managed, members: Members): Act
   return action.action === 'rename' ? { action: 'rename', id, name } : { action: 'pin', id, pinned };
 }
 
-/** What takes it back now, or why nothing does: a name that somebody else gave since stays. */
+/** Returns the action that undoes the change now, or a refusal. A later rename is never overwritten. */
 export function wayBack({ filed, sent, back }: MemberDeed, members: Members): Action | Refused {
   if (back === null) return refusedBy('notUndoable', memberSaid('notUndoable'));
   if (sent.action !== 'rename' && sent.action !== 'pin') return back;

@@ -1,12 +1,12 @@
-/** What is said at a place when somebody has read it, or goes on there. */
 import { setNotice, useDesk } from './desk.ts';
 import { undoKey } from './done.ts';
 import { unanswered } from './unanswered.ts';
 import type { Unanswered } from './unanswered.ts';
 
 /**
- * Nobody needs what is said there any more. Whoever leaves a doubt behind does not want it told by the next window.
- * @param asked the key by which it is asked about right now: that doubt goes on
+ * Dismisses the notice at `scope` and discards its unconfirmed command, so that later windows do not report
+ * it.
+ * @param retryKey key of a command being retried, which is kept
  */
 export function dismissNotice(
   scope: string,

@@ -7,8 +7,8 @@ const MINUTE_MS = 60_000;
 beforeEach(() => vi.useFakeTimers({ now: NOON }));
 afterEach(() => vi.useRealTimers());
 
-describe('the time that a page shows', () => {
-  it('goes on three times a minute while somebody looks', () => {
+describe("createClock", () => {
+  it("ticks three times a minute while it has subscribers", () => {
     const now = createNow();
     const told = vi.fn();
     const stop = now.subscribe(told);
@@ -19,7 +19,7 @@ describe('the time that a page shows', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('is right at once where nobody has looked for an hour', () => {
+  it("catches up on subscribe after an idle hour", () => {
     const now = createNow();
     now.subscribe(() => undefined)();
     vi.advanceTimersByTime(60 * MINUTE_MS);
@@ -27,7 +27,7 @@ describe('the time that a page shows', () => {
     expect(now.get()).toBe(NOON + 60 * MINUTE_MS);
   });
 
-  it('goes back with a clock that is set back', () => {
+  it("follows a system clock that is set back", () => {
     const now = createNow();
     now.subscribe(() => undefined);
     vi.setSystemTime(NOON - 60 * MINUTE_MS);

@@ -1,15 +1,14 @@
-/** The time of day, looked at now and then: one timer for the whole page, and none while nobody shows a time. */
+/** A coarse clock with one timer for the whole page, which runs only while there are subscribers. */
 
 export const TICK_MS = 20_000;
 
 export type Now = Readonly<{
-  /** Calls back when it is another time; returns how to stop. */
+  /** Calls `listener` on every tick. Returns an unsubscribe function. */
   subscribe: (listener: () => void) => () => void;
-  /** As it was looked at last, epoch milliseconds. */
+  /** Returns the time of the last tick, in epoch ms. */
   get: () => number;
 }>;
 
-/** @param everyMs how often it is looked at */
 export function createNow(everyMs = TICK_MS): Now {
   let now = Date.now();
   let timer: ReturnType<typeof setInterval> | undefined;
@@ -22,7 +21,7 @@ export function createNow(everyMs = TICK_MS): Now {
     get: () => now,
     subscribe(listener) {
       if (listeners.size === 0) {
-        // Nobody has looked for as long as nobody listened.
+        // The time went stale while there were no subscribers.
         now = Date.now();
         timer = setInterval(look, everyMs);
       }

@@ -4,11 +4,11 @@ import { readOperators, withoutName, withPicked } from './operator.ts';
 const nobody = { picked: '', known: [] };
 
 it.each([null, '', '[]', 'null', '{"picked":3,"known":"x"}', '{"picked":" Ada ","known":[" Ada ",4,""]}'])(
-  'what is no list of names is nobody: %s',
+  "treats invalid stored data as no operators: %s",
   (kept) => expect(readOperators(kept)).toEqual(nobody),
 );
 
-it('names are kept, the one picked last first, each once, and no more than are offered', () => {
+it("keeps a bounded list of unique names, most recent first", () => {
   let operators = withPicked(withPicked(withPicked(nobody, 'Ada'), 'Grace'), 'Ada');
   expect(operators).toEqual({ picked: 'Ada', known: ['Ada', 'Grace'] });
   expect(readOperators(JSON.stringify(operators))).toEqual(operators);
@@ -18,7 +18,7 @@ it('names are kept, the one picked last first, each once, and no more than are o
   expect(operators.known).toHaveLength(12);
 });
 
-it('a name that is removed is not offered any more, and nobody works under it', () => {
+it("removes a name from the list and deselects it", () => {
   const operators = { picked: 'Ada', known: ['Ada', 'Grace'] };
   expect(withoutName(operators, 'Grace')).toEqual({ picked: 'Ada', known: ['Ada'] });
   expect(withoutName(operators, 'Ada')).toEqual({ picked: '', known: ['Grace'] });

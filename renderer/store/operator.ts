@@ -1,18 +1,17 @@
-/** Who works at this computer: picked once, and sent with every command. Kept by this browser, like the theme. */
+/** The operator at this computer, sent with every command and persisted in `localStorage`. */
 import { create } from 'zustand';
 import { requiredLine } from '../../shared/domain/text.ts';
 
 const KEY = 'printraft.operators';
-/** Names that are offered: those that were picked last. */
 const OFFERED = 12;
 
-/** `picked` is empty for nobody; `known` are the names that were used here, the last one first. */
+/** `picked` is empty if no operator is selected. `known` lists the names used here, most recent first. */
 export type Operators = Readonly<{ picked: string; known: readonly string[] }>;
 
-/** What an operator may be called: what the workstation takes, and not nothing. */
+/** A non-empty name that the workstation accepts. */
 export const OperatorName = requiredLine(80);
 
-/** What was kept; whatever else is found there is nobody. */
+/** Parses the stored value, ignoring anything invalid. */
 export function readOperators(kept: string | null): Operators {
   try {
     const { picked, known } = JSON.parse(kept ?? '') as Readonly<{ picked?: unknown; known?: unknown }>;
@@ -26,13 +25,13 @@ export function readOperators(kept: string | null): Operators {
 const isName = (value: unknown): value is string =>
   typeof value === 'string' && OperatorName.safeParse(value).data === value;
 
-/** The names after one was picked, or (empty) nobody. */
+/** Selects `name`, or clears the selection if it is empty. */
 export function withPicked({ known }: Operators, name: string): Operators {
   if (name === '') return { picked: '', known };
   return { picked: name, known: [name, ...known.filter((each) => each !== name)].slice(0, OFFERED) };
 }
 
-/** Without that name; whoever works under it now is nobody then. */
+/** Removes `name` and deselects it if necessary. */
 export function withoutName({ picked, known }: Operators, name: string): Operators {
   return { picked: picked === name ? '' : picked, known: known.filter((each) => each !== name) };
 }
@@ -47,12 +46,12 @@ function stored(): Operators {
 
 export const useOperators = create<Operators>()(() => stored());
 
-/** From now on commands of this window are this person's. */
+/** Attributes this window's later commands to `name`. */
 export function pickOperator(name: string): void {
   keep(withPicked(useOperators.getState(), name));
 }
 
-/** The name is not offered here any more; what was done under it keeps it. */
+/** Removes the name from the list. Past activity keeps it. */
 export function forgetOperator(name: string): void {
   keep(withoutName(useOperators.getState(), name));
 }
@@ -62,6 +61,6 @@ function keep(operators: Operators): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(useOperators.getState()));
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }

@@ -1,4 +1,4 @@
-/** Which of the frame's own dialogs is open: one at a time. */
+/** The shell's open overlay. Only one is open at a time. */
 import { create } from 'zustand';
 
 export type Overlay = 'palette' | 'weigh' | 'shortcuts';

@@ -1,34 +1,39 @@
-/** Follows what is done from this window until it is told, and finds what went on record of it. */
+/** Tracks this window's actions until they are reported, and finds the activities they recorded. */
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Reader } from './reader.ts';
 
-/** Who works at this window, as activities name them; `workstation`: null while it is not known. */
+/** Returns this window's actor as named in activities. `workstation` is null until known. */
 type Own = () => Readonly<{ operator: string; workstation: string | null }>;
 
-/** Who does it; `after`: how many activities there were before, Infinity where that cannot be read. */
+/** An actor and the activity count before its action (`after`; Infinity if it cannot be read). */
 export type By = ReturnType<Own> & Readonly<{ after: Promise<number> }>;
 
 export type OwnDeeds = Readonly<{
-  /** To be called before something is sent: what that files comes behind what is there now. */
+  /** Call before sending: the action's activity will be recorded after this point. */
   fromNow: () => By;
   /**
-   * The first activity filed since by whoever that is, of which `isIt` holds, and which is of nothing else that is under way;
-   * null: there is none, since nothing was another thing than before. What is done with the same record afterwards comes
-   * behind it.
+   * Returns the actor's first matching activity since the checkpoint that no other in-flight action has
+   * claimed, or null if the action changed nothing.
    */
   filed: (by: By, isIt: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>;
-  /** Has `settled` wait for it. @param told whether it was done, once that is told; never rejects */
+  /**
+   * Makes `settled` wait for an action.
+   * @param reported resolves with whether the action succeeded, once it is reported; never rejects
+   */
   follow: (told: Promise<boolean>) => void;
-  /** Resolves once all that was followed so far is told: whether the last of it was done; true where there is none. */
+  /**
+   * Resolves once all tracked actions are reported, with whether the last one succeeded (true if there are
+   * none).
+   */
   settled: () => Promise<boolean>;
 }>;
 
-/** What somebody does has its own activity usually among so many that came since. */
+/** An action's activity is usually within the first page after its checkpoint. */
 const LOOKED_AT = 20;
 
 export function followOwn(reader: Reader, own: Own): OwnDeeds {
   let underWay: Promise<boolean> | null = null;
-  /** Ids of activities that are known to be of something: the same done twice files two of a kind. */
+  /** Activities already matched to an action. Repeating an action records two that look alike. */
   const claimed = new Set<string>();
   return {
     fromNow() {

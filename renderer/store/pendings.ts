@@ -1,4 +1,4 @@
-/** Commands that were sent and whose effect is not on the screen yet. */
+/** Commands that were sent but whose effect is not yet rendered. */
 import { create } from 'zustand';
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import { perObject } from '../view/memo.ts';
@@ -7,10 +7,10 @@ export type Pendings = Readonly<{ byKey: ReadonlyMap<string, CommandInput> }>;
 
 export const usePendings = create<Pendings>()(() => ({ byKey: new Map() }));
 
-/** Which kind of record a command is about: the part of its type before the dot. */
+/** The record type that a command targets: the part of its `type` before the dot. */
 export type Subject = 'filament' | 'spool' | 'printer' | 'job';
 
-/** The command that waits for the record, alone or with others; the latest of several. */
+/** Returns the latest pending command for a record, including those inside batches. */
 export function pendingFor({ byKey }: Pendings, subject: Subject, id: string): SingleInput | undefined {
   let found: SingleInput | undefined;
   for (const command of byKey.values()) {
@@ -20,13 +20,13 @@ export function pendingFor({ byKey }: Pendings, subject: Subject, id: string): S
   return found;
 }
 
-/** `spool S-1`: what a command is about; null where that has no id yet. */
+/** Returns the command's target, such as `spool S-1`, or null if it has no id yet. */
 function recordOf(command: SingleInput): string | null {
   const [subject = ''] = command.type.split('.');
   return 'id' in command && typeof command.id === 'string' ? `${subject} ${command.id}` : null;
 }
 
-/** Every row of a long list asks for its own. */
+/** Indexed once per batch, because every row of a long list does a lookup. */
 const byRecord = perObject(({ commands }: Batch): ReadonlyMap<string, SingleInput> => {
   const found = new Map<string, SingleInput>();
   for (const command of commands) {

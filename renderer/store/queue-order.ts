@@ -6,18 +6,17 @@ import { inQueueOrder } from '../../shared/domain/queue.ts';
 import { type Move, moved, type Moves, movesOf } from '../view/sorting.ts';
 import { type Pendings, usePendings } from './pendings.ts';
 
-/** Moves that were sent and whose effect is not on the screen yet, the first one first. */
+/** Returns the pending moves, oldest first. */
 export function movesUnderWay({ byKey }: Pendings): readonly Move[] {
   return [...byKey.values()].flatMap((command) => (command.type === 'job.move' ? [command] : []));
 }
 
-/** The queue with these moves done to it. */
 export const withMoves = (queue: readonly Job[], moves: readonly Move[]): readonly Job[] =>
   moves.reduce(moved, queue);
 
 /**
- * The queue with every job where somebody has just put it; one that may not stay there goes back by itself.
- * @param queue in the order that is on record
+ * Returns the queue with pending moves applied optimistically. A refused move reverts by itself.
+ * @param queue in committed order
  */
 export function useQueueOrder(queue: readonly Job[]): readonly Job[] {
   const moves = usePendings(useShallow(movesUnderWay));
@@ -25,8 +24,8 @@ export function useQueueOrder(queue: readonly Job[]): readonly Job[] {
 }
 
 /**
- * Where a job can be moved from where it is shown, which may be further than what is on record. What prints stands
- * elsewhere on the screen: a move past it would be none that anybody sees.
+ * Returns a job's possible moves from its displayed position. Running jobs are skipped: they are listed
+ * separately, so moving past one would have no visible effect.
  */
 export function movesNow({ jobs }: Shop, pendings: Pendings, id: string): Moves {
   const isInQueue = (job: Job) =>

@@ -24,7 +24,7 @@ function followed(costMs: number) {
   return { source, calm, change, told: () => told };
 }
 
-it('follows each change where the queue is worked out in no time', () => {
+it("forwards every change while computing the queue is cheap", () => {
   const { source, calm, change, told } = followed(2);
   for (let n = 1; n <= 3; n++) {
     change();
@@ -32,25 +32,25 @@ it('follows each change where the queue is worked out in no time', () => {
   }
 });
 
-it('where it takes long, comes after many changes at once, and ends at the last one', () => {
+it("batches changes when it is expensive, and ends on the latest", () => {
   const { source, calm, change, told } = followed(100);
   for (let n = 0; n < 20; n++) {
     change();
     vi.advanceTimersByTime(50);
   }
-  // A second of changes, at a fifth of the page's time.
+  // One second of changes on a 20% time budget.
   expect(told()).toBe(2);
   vi.runAllTimers();
   expect(calm.getState().tables).toBe(source.getState().tables);
 });
 
-describe('what the queue is worked out for anew', () => {
+describe("mayAffectQueue", () => {
   const printer = aPrinter({ loaded: ['S-1'] });
   const before = shopOf(printer);
   const after = (entity: Printer | null) =>
     withChanges(before, [{ table: 'printers', id: printer.id, entity }]);
 
-  it('is anything that a rule may read', () => {
+  it("is true for any field that the rules may read", () => {
     expect(mayMatter(before, after(aPrinter({ loaded: ['S-2'] })))).toBe(true);
     expect(mayMatter(before, after({ ...printer, retired: true }))).toBe(true);
     expect(mayMatter(before, after(null))).toBe(true);
@@ -58,7 +58,7 @@ describe('what the queue is worked out for anew', () => {
     expect(mayMatter(before, withJob)).toBe(true);
   });
 
-  it('is no note', () => {
+  it("is false for notes", () => {
     expect(mayMatter(before, after(aPrinter({ loaded: ['S-1'], note: 'nozzle 215 °C' })))).toBe(false);
     expect(mayMatter(before, before)).toBe(false);
   });

@@ -1,23 +1,22 @@
 /**
- * The tables from which the queue is worked out: where each job could start depends on every printer and spool, so any
- * change of those asks for all of it anew; what people note about them does not. In a large shop it takes long enough to
- * be felt; then it is done a few times a second, and what is shown is behind by as much. A start is checked by the rules
- * anyway.
+ * Throttles the tables from which the queue is computed. Where a job can start depends on every printer and
+ * spool, so any change other than a note recomputes everything. In a large shop that is slow, so the display
+ * updates only a few times a second. The lag is safe because the rules validate every start.
  */
 import { create, type StoreApi, useStore } from 'zustand';
 import { type Shop, TABLES } from '../../shared/domain/model.ts';
 import { useReplica } from './replica.ts';
 
-/** What nobody feels. */
+/** Below this cost, updates are not throttled. */
 const CHEAP_MS = 8;
-/** At most this part of the page's time goes into it. */
+/** Maximum fraction of main-thread time spent on the queue. */
 const SHARE = 0.2;
 
 type Told = Readonly<{ tables: Shop }>;
 
 /**
- * Follows the tables, from one change to the next as long as that is cheap.
- * @param costMs of working the queue out when that was last done
+ * Mirrors the tables, throttled in proportion to the cost of computing the queue.
+ * @param costMs returns the duration of the last computation
  */
 export function calmed(
   source: Pick<StoreApi<Told>, 'getState' | 'subscribe'>,
@@ -39,7 +38,7 @@ export function calmed(
   return calm;
 }
 
-/** Whether the queue may be another one by now. `note` is for people: no rule reads it. */
+/** Whether the queue may have changed. No rule reads `note`. */
 export function mayMatter(before: Shop, now: Shop): boolean {
   return TABLES.some((table) => before[table] !== now[table] && differ(before[table], now[table]));
 }
@@ -53,7 +52,7 @@ function differ(before: ReadonlyMap<string, object>, now: ReadonlyMap<string, ob
   return false;
 }
 
-/** Lists that are equal are the same one (`sharing`). */
+/** Structural sharing makes equal arrays identical, so a shallow comparison is enough. */
 function differInMoreThanNotes(before: object, now: object): boolean {
   const known = new Map<string, unknown>(Object.entries(before));
   const fields = Object.entries(now) as [string, unknown][];
@@ -62,7 +61,7 @@ function differInMoreThanNotes(before: object, now: object): boolean {
   );
 }
 
-/** The first question about some tables works the queue out: how long that took, the last time. */
+/** Duration of the first selection on the latest tables, which is the one that computes the queue. */
 let costMs = 0;
 let asked: Shop | null = null;
 
@@ -77,7 +76,7 @@ function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
 
 const current = calmed(useReplica, () => costMs);
 
-/** Something of the queue, as `view/queue.ts` tells it of the tables. */
+/** Runs a queue selector on the throttled tables. */
 export function useQueue<T>(select: (tables: Shop) => T): T {
   return useStore(current, ({ tables }) => timed(tables, select));
 }

@@ -1,4 +1,4 @@
-/** Reads what is over from the workstation's archives, by pages. */
+/** Reads pages from the workstation's archives. */
 import { createContext, useContext } from 'react';
 import { type Page, type Params, MAX_PAGE } from '../../shared/contract/protocol.ts';
 import type { ArchiveName } from '../../shared/domain/model.ts';
@@ -6,40 +6,42 @@ import type { Transport } from '../net/transport.ts';
 
 export type Reader = Readonly<{
   /**
-   * So many records, or all that there are. Rejects with `RequestFailure`.
-   * @param before as the page before said; null for the newest
+   * Returns `limit` records, or all that remain. Rejects with `RequestFailure`.
+   * @param before the previous page's cursor; null for the newest
    */
   page: <A extends ArchiveName>(archive: A, before: number | null, limit?: number) => Promise<Page<A>>;
 }>;
 
-/** What jobs that are long over are looked for by. */
+/** Search criteria for archived jobs. */
 export type HistoryQuery = Omit<Params<'search'>, 'before' | 'limit'>;
 
 export type Searcher = Readonly<{
-  /** Rejects with `RequestFailure`. @param before as the answer before said; null to begin with the newest */
+  /**
+   * Rejects with `RequestFailure`.
+   * @param before the previous page's cursor; null for the newest
+   */
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
 }>;
 
-/** Records of a page, as people read them. */
 const USUAL = 100;
 
 export function createReader(transport: Pick<Transport, 'request'>): Reader & Searcher {
   const page = async (archive: ArchiveName, before: number | null, limit = USUAL): Promise<Page> => {
     const first = await transport.request('page', { archive, before, limit });
     const lacking = limit - first.records.length;
-    // Large records come in several answers.
+    // A page of large records takes several responses.
     if (lacking <= 0 || first.next === null || first.records.length === 0) return first;
     const { records, next } = await page(archive, first.next, lacking);
     return { records: [...first.records, ...records], next, length: first.length };
   };
   return {
-    // The workstation answers with records of the archive that it was asked for.
+    // Safe cast: the records come from the requested archive.
     page: page as Reader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
   };
 }
 
-/** Everything of an archive, the newest first. `keepOn` is asked after each page. */
+/** Reads a whole archive, newest first. Checks `shouldContinue` after each page. */
 export async function readAll<A extends ArchiveName>(
   reader: Reader,
   archive: A,
@@ -57,9 +59,8 @@ export async function readAll<A extends ArchiveName>(
 
 export const ReaderContext = createContext<(Reader & Searcher) | null>(null);
 
-/** How components read archives. */
 export function useReader(): Reader & Searcher {
   const reader = useContext(ReaderContext);
-  if (!reader) throw new Error('There is no ReaderContext around this component.');
+  if (!reader) throw new Error('Missing ArchiveReaderContext provider.');
   return reader;
 }

@@ -1,4 +1,4 @@
-/** What this page knows of the shop: the replica as last told, and how fresh it is. */
+/** This page's copy of the shop's state, and its connection status. */
 import { create } from 'zustand';
 import type { Health } from '../../shared/contract/health.ts';
 import type { Shop } from '../../shared/domain/model.ts';
@@ -8,12 +8,12 @@ export type Connection = 'connecting' | 'connected' | 'lost' | 'outdated';
 
 export type Replica = Readonly<{
   tables: Shop;
-  /** Index of the state shown; null until the first whole state is here. */
+  /** Log index of the displayed state; null until the first full state has loaded. */
   index: number | null;
-  /** Whether the stream is followed without gaps at this moment. */
+  /** Whether the change stream is currently being received without gaps. */
   live: boolean;
   connection: Connection;
-  /** As last told; kept while the connection is lost. */
+  /** The last reported health, retained while disconnected. */
   health: Health | null;
 }>;
 

@@ -1,7 +1,6 @@
-/** How a browser is given a file to keep. */
 export type SaveFile = (name: string, content: Blob) => void;
 
-/** Offers it as if it had been downloaded. Nothing is sent anywhere. */
+/** Saves a blob as a browser download, without any network request. */
 export const saveFile: SaveFile = (name, content) => {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');

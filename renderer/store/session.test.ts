@@ -42,7 +42,7 @@ function open() {
   return { transport, store, session, shown, asked };
 }
 
-/** A page that follows a workstation with one printer at index 1. */
+/** Creates a live session with one printer at index 1. */
 function following() {
   const page = open();
   page.transport.connects();
@@ -50,15 +50,15 @@ function following() {
   return page;
 }
 
-describe('following a workstation', () => {
-  it('hands on what the app around the page asks for, and follows on', () => {
+describe("startSession", () => {
+  it("forwards desktop actions without interrupting the stream", () => {
     const { transport, asked, store } = following();
     transport.pushes({ push: 'action', body: { id: 'newJob' } });
     expect(asked).toEqual(['newJob']);
     expect(store.getState()).toMatchObject({ live: true, index: 1 });
   });
 
-  it('begins when the connection is there', () => {
+  it("subscribes once connected", () => {
     const { transport, store, shown } = open();
     expect(transport.subscriptions()).toBe(0);
     transport.connects();
@@ -69,7 +69,7 @@ describe('following a workstation', () => {
     expect(shown()).toEqual(['a']);
   });
 
-  it('shows a change at once, and those that follow closely together', async () => {
+  it("applies the first change immediately and batches a burst", async () => {
     const { transport, store, shown } = following();
     let drawn = 0;
     store.subscribe((next, before) => {
@@ -82,13 +82,13 @@ describe('following a workstation', () => {
     await vi.advanceTimersByTimeAsync(100);
     expect(shown()).toHaveLength(41);
     expect(store.getState().index).toBe(41);
-    // 200 ms at one drawing every 50 ms.
+    // 200 ms at one render per 50 ms.
     expect(drawn).toBeLessThanOrEqual(6);
     transport.pushes(changes(41, put('last')));
     expect(shown()).toContain('last');
   });
 
-  it('counts entries that change no record', async () => {
+  it("advances the index for entries that change no record", async () => {
     const { transport, store } = following();
     transport.pushes(changes(1));
     transport.pushes(changes(2));
@@ -96,7 +96,7 @@ describe('following a workstation', () => {
     expect(store.getState().index).toBe(3);
   });
 
-  it('takes health as it comes and keeps it when the connection is lost', () => {
+  it("stores health updates and retains them after a disconnect", () => {
     const { transport, store } = following();
     transport.pushes({ push: 'health', body: aHealth({ mayFail: 1 }) });
     transport.loses();
@@ -104,8 +104,8 @@ describe('following a workstation', () => {
   });
 });
 
-describe('a gap', () => {
-  it('is closed by a new subscription, and what is shown stays until that is whole', () => {
+describe("on a gap", () => {
+  it("resubscribes and keeps the old state until the new one is complete", () => {
     const { transport, store, shown } = following();
     transport.pushes(changes(5, put('too early')));
     expect(transport.subscriptions()).toBe(2);
@@ -116,7 +116,7 @@ describe('a gap', () => {
     expect(shown()).toEqual(['b']);
   });
 
-  it('loses nothing that had arrived before it', () => {
+  it("keeps the changes received before the gap", () => {
     const { transport, shown } = following();
     transport.pushes(changes(1, put('b')));
     transport.pushes(changes(2, put('c')));
@@ -124,7 +124,7 @@ describe('a gap', () => {
     expect(shown()).toEqual(['a', 'b', 'c']);
   });
 
-  it('never lets changes of before onto a state of after', async () => {
+  it("never applies old changes to a newer state", async () => {
     const { transport, shown } = following();
     transport.pushes(changes(1, put('b')));
     transport.pushes(changes(2, { table: 'printers', id: 'a', entity: null }));
@@ -134,8 +134,8 @@ describe('a gap', () => {
   });
 });
 
-describe('a lost connection', () => {
-  it('leaves what is shown and says so; the next one subscribes anew', () => {
+describe("on connection loss", () => {
+  it("keeps the state, reports the loss and resubscribes on reconnect", () => {
     const { transport, store, shown } = following();
     transport.pushes(changes(1, put('b')));
     transport.loses();
@@ -146,7 +146,7 @@ describe('a lost connection', () => {
     expect(transport.subscriptions()).toBe(2);
   });
 
-  it('does not hide that the page is outdated while the workstation is looked for again', () => {
+  it("stays outdated while reconnecting", () => {
     const { transport, store } = following();
     transport.loses('outdated');
     transport.loses('lost');
@@ -155,7 +155,7 @@ describe('a lost connection', () => {
     expect(store.getState().connection).toBe('connected');
   });
 
-  it('may fail the subscription without anybody minding', async () => {
+  it("ignores a failed subscription", async () => {
     const { transport } = open();
     transport.connects();
     transport.asked[0]!.reject(new RequestFailure('unavailable', 'lost'));
@@ -165,7 +165,7 @@ describe('a lost connection', () => {
 });
 
 describe('settled', () => {
-  it('means that what has arrived is shown', async () => {
+  it("flushes received changes", async () => {
     const { transport, session, shown } = following();
     transport.pushes(changes(1, put('b')));
     transport.pushes(changes(2, put('c')));
@@ -173,7 +173,7 @@ describe('settled', () => {
     expect(shown()).toEqual(['a', 'b', 'c']);
   });
 
-  it('waits for a new subscription to be whole', async () => {
+  it("waits for a new subscription to finish loading", async () => {
     const { transport, session } = following();
     transport.pushes(reset);
     let settled = false;
@@ -185,7 +185,7 @@ describe('settled', () => {
     expect(settled).toBe(true);
   });
 
-  it('does not wait for a connection that is gone', async () => {
+  it("does not wait while disconnected", async () => {
     const { transport, session } = following();
     transport.pushes(reset);
     const settled = session.settled();
@@ -195,7 +195,7 @@ describe('settled', () => {
   });
 });
 
-it('a session that was stopped follows no more', async () => {
+it("ignores pushes after stop", async () => {
   const { transport, session, shown } = following();
   session.stop();
   transport.pushes(changes(1, put('b')));

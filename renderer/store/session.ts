@@ -1,4 +1,4 @@
-/** Keeps the replica store up with a workstation: subscribes, follows, and subscribes anew on a gap. */
+/** Keeps the replica store in sync with the workstation, resubscribing after a gap. */
 import type { StoreApi } from 'zustand';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import type { Push } from '../../shared/contract/protocol.ts';
@@ -9,26 +9,26 @@ import { AWAITING, follow } from './stream.ts';
 import type { Stream } from './stream.ts';
 import { withChanges } from './tables.ts';
 
-/** Changes are shown at most this often: copying a large table costs milliseconds. */
+/** Changes are batched because copying a large table takes milliseconds. */
 const SHOW_EVERY_MS = 50;
 
 export type Session = Readonly<{
-  /** Resolves once everything that has arrived is shown; during a new subscription, once that is whole. */
+  /** Resolves once all received changes are in the store and any new subscription has loaded. */
   settled: () => Promise<void>;
   stop: () => void;
 }>;
 
-/** What concerns the app around the page; in a browser there is none. */
+/** Callbacks for the desktop app; unused in a browser. */
 export type AppListener = Readonly<{
   connected: () => void;
-  /** The app wants this address of the page shown. */
+  /** The app requests navigation to this route. */
   go: (address: string) => void;
-  /** Its menu or tray asks for this. */
+  /** The app menu or tray triggered this action. */
   act: (id: PageActionId) => void;
 }>;
 const NOBODY: AppListener = { connected: () => undefined, go: () => undefined, act: () => undefined };
 
-/** Starts following; the store is written by nobody else. */
+/** Starts syncing. The session is the store's only writer. */
 export function startSession(
   transport: Transport,
   store: StoreApi<Replica>,
@@ -61,7 +61,7 @@ export function startSession(
   const subscribe = () => {
     stream = AWAITING;
     store.setState({ live: false });
-    // A failure means that the connection is gone; its successor subscribes again.
+    // A failure means the connection was lost. The next connection subscribes again.
     transport.request('subscribe', {}).catch(() => undefined);
   };
 

@@ -1,8 +1,9 @@
-/** Equal parts of what was known and what is told anew as the same objects: what compares by identity sees what changed. */
+/** Structural sharing, so that identity comparisons detect only real changes. */
 
 /**
- * `now`, made of the parts of `before` that equal its own; `before` itself where all of it does. Neither is changed.
- * @param now plain data, as it comes over a channel
+ * Returns `next`, reusing every deeply equal part of `previous` (or `previous` itself if they are equal).
+ * Mutates neither.
+ * @param next plain JSON-like data
  */
 export function sharing<T>(before: unknown, now: T): T {
   if (!isParted(before) || !isParted(now) || Array.isArray(before) !== Array.isArray(now)) return now;
@@ -11,11 +12,11 @@ export function sharing<T>(before: unknown, now: T): T {
   const isSame =
     parts.length === known.size &&
     parts.every(([key, part]) => known.has(key) && Object.is(part, known.get(key)));
-  // The same data in the same shape, of which the compiler sees the parts alone.
+  // Safe casts: the result has the same data and shape as `next`.
   if (isSame) return before as T;
   return (Array.isArray(now) ? parts.map(([, part]) => part) : Object.fromEntries(parts)) as T;
 }
 
-/** An object, or a list by its places. */
+/** True for objects and arrays. */
 const isParted = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;

@@ -9,7 +9,7 @@ import { followShop } from './shop-here.ts';
 
 const health = (clusterId: string) => ({ ...NO_SHOP, details: { ...NO_SHOP.details, clusterId } });
 
-/** A window that has something open, said and done. */
+/** Creates a window that tracks its shop. */
 function window(begin: string | null) {
   const replica = createStore<Replica>()(() => ({
     tables: new ShopTables(),
@@ -40,8 +40,8 @@ beforeEach(() => {
   useDeeds.setState({ told: [], undoable: [] });
 });
 
-describe('a window', () => {
-  it('forgets what was done in one shop when it shows another one', () => {
+describe("trackCurrentShop", () => {
+  it("clears dialogs, notices and the undo stack when the shop changes", () => {
     const { join } = window('shop-a');
     doThings();
     join('shop-a');
@@ -50,14 +50,14 @@ describe('a window', () => {
     expect(left()).toEqual(NOTHING);
   });
 
-  it('forgets it when its workstation has left the shop', () => {
+  it("clears them when the workstation leaves the shop", () => {
     const { join } = window('shop-a');
     doThings();
     join('');
     expect(left()).toEqual(NOTHING);
   });
 
-  it('that was loaded anew knows of which shop its open dialog was', async () => {
+  it("remembers the shop of the open dialog across a reload", async () => {
     useDesk.setState({ shop: 'shop-a' });
     doThings();
     const same = window(null);

@@ -1,4 +1,4 @@
-/** Which shop this window is about, and what it forgets when that becomes another one. */
+/** Tracks the current shop and resets per-shop UI state when it changes. */
 import type { StoreApi } from 'zustand';
 import { closeDialog, useDesk } from './desk.ts';
 import { forgetDeeds } from './done.ts';
@@ -7,13 +7,13 @@ import type { Replica } from './replica.ts';
 
 const shopOf = ({ health }: Replica): string | null => health?.details.clusterId ?? null;
 
-/** The id of the shop of this workstation; empty: it has none; null: not known yet. */
+/** Returns the shop id: empty if the workstation has no shop, null if not yet known. */
 export const shopHere = (): string | null => shopOf(useReplica.getState());
 
 /**
- * Follows which shop it is. What is open, said or to be undone in this window is of the shop in which it was done: the
- * same numbers are other things in another one.
- * @returns resolves as soon as it is known which shop it is
+ * Clears dialogs, notices and the undo stack when the shop changes, because the same ids refer to different
+ * records there.
+ * @returns resolves once the shop is known
  */
 export function followShop(replica: Pick<StoreApi<Replica>, 'getState' | 'subscribe'>): Promise<void> {
   return new Promise((resolve) => {
@@ -22,7 +22,7 @@ export function followShop(replica: Pick<StoreApi<Replica>, 'getState' | 'subscr
       const before = useDesk.getState().shop;
       if (shop === null) return;
       if (shop !== before) {
-        // Another build of the page did not say which shop it was: then it is this one.
+        // State from an older build has no shop id and is assumed to belong to this shop.
         if (before !== null) forgetShop();
         useDesk.setState({ shop });
       }

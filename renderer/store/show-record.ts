@@ -1,4 +1,4 @@
-/** Leads to a record wherever it is shown, past everything that its screen does not let through. */
+/** Navigates to a record, resetting any filters that would hide it. */
 import type { Found } from '../view/finder.ts';
 import { placeOfRecord } from '../view/palette.ts';
 import { setFilter } from './filters.ts';

@@ -1,4 +1,4 @@
-/** Whether single keys do something (WCAG 2.1.4): on, unless somebody switched them off. Kept by this browser, like the theme. */
+/** Whether single-key shortcuts are enabled (WCAG 2.1.4). On by default and persisted in `localStorage`. */
 import { create } from 'zustand';
 
 const KEY = 'printraft.singleKeys';
@@ -18,6 +18,6 @@ export function switchSingleKeys(on: boolean): void {
   try {
     localStorage.setItem(KEY, on ? 'on' : 'off');
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }

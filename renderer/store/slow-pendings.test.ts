@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 
 const weigh = (id: string): CommandInput => ({ type: 'spool.weigh', id, remainingMg: 1 });
 
-it('only what waits for a second is told, until it is there', () => {
+it("reports a command after one second, until it completes", () => {
   const pendings = create<Pendings>()(() => ({ byKey: new Map() }));
   const slow = create<{ commands: readonly CommandInput[] }>()(() => ({ commands: [] }));
   const stop = followSlow(pendings, slow);

@@ -1,15 +1,15 @@
-/** Commands whose effect is so long in coming that whoever sent them should be told. */
+/** Commands that have been pending long enough to need a progress indicator. */
 import { create } from 'zustand';
 import type { StoreApi } from 'zustand';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Pendings } from './pendings.ts';
 
-/** Until then nobody wonders. */
+/** Shorter waits need no indicator. */
 export const SLOW_MS = 1_000;
 
 export const useSlow = create<{ commands: readonly CommandInput[] }>()(() => ({ commands: [] }));
 
-/** Keeps them up with what is pending, until the returned function is called. */
+/** Updates `slow` from the pending commands until the returned function is called. */
 export function followSlow(
   pendings: StoreApi<Pendings>,
   slow: StoreApi<{ commands: readonly CommandInput[] }> = useSlow,

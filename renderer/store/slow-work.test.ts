@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 
 const told = () => useSlowWork.getState().files;
 
-it('a file is told once it takes more than a second, until it is there', async () => {
+it("reports a task after one second, until it completes", async () => {
   const { promise, done } = later();
   const file = toldIfSlow('files', promise);
   vi.advanceTimersByTime(SLOW_MS - 1);
@@ -19,7 +19,7 @@ it('a file is told once it takes more than a second, until it is there', async (
   expect(told()).toBe(0);
 });
 
-it('one that is there at once is not told, nor is one that failed', async () => {
+it("does not report a task that resolves or rejects quickly", async () => {
   await toldIfSlow('files', Promise.resolve());
   await expect(toldIfSlow('files', Promise.reject(new Error('no room')))).rejects.toThrow('no room');
   vi.advanceTimersByTime(SLOW_MS);

@@ -1,13 +1,13 @@
-/** What is so long in coming that whoever asked for it should be told; records have `slow-pendings.ts`. */
+/** Counts slow tasks, other than commands, that need a progress indicator. */
 import { create } from 'zustand';
 import { SLOW_MS } from './slow-pendings.ts';
 
-/** `members`: changes of who belongs to the shop. */
+/** `members`: membership changes. */
 type Work = 'files' | 'members';
 
 export const useSlowWork = create<Readonly<Record<Work, number>>>()(() => ({ files: 0, members: 0 }));
 
-/** Has something told from a second after it was begun until it is done. Settles as `done` does. */
+/** Counts `task` as slow from one second after this call until it settles. Passes its result through. */
 export async function toldIfSlow<T>(what: Work, done: Promise<T>): Promise<T> {
   const change = (by: number) => useSlowWork.setState((slow) => ({ [what]: slow[what] + by }));
   let told = 0;

@@ -1,4 +1,4 @@
-/** The part of a screen that somebody asked for by name, until it is shown and takes that. */
+/** A request to focus a named section, held until that section is rendered. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { create } from 'zustand';
@@ -7,16 +7,16 @@ export type Part = 'about';
 
 const useSought = create<{ sought: Part | null }>()(() => ({ sought: null }));
 
-/** Call it beside going to the screen that has it. */
+/** Call when navigating to the screen that contains the section. */
 export function seek(sought: Part): void {
   useSought.setState({ sought });
 }
 
-/** For what that part is: brings it into view and gives it the focus whenever it is asked for. */
+/** Returns a ref for the section, which is focused and scrolled into view on request. */
 export function useFound<T extends HTMLElement>(part: Part): RefObject<T | null> {
   const element = useRef<T>(null);
   const isSought = useSought(({ sought }) => sought === part);
-  // After the layout effect that gives a new page's heading the focus.
+  // Runs after the layout effect that focuses a new page's heading.
   useEffect(() => {
     if (!isSought) return;
     useSought.setState({ sought: null });

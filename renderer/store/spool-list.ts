@@ -1,4 +1,4 @@
-/** How the spools are looked at: by product or as one list, what of that list is shown, and what is selected in it. */
+/** The filament screen's view (by product or as a spool list), and the list's filter, order and selection. */
 import { create } from 'zustand';
 import { NOTHING } from '../view/selection.ts';
 import type { Selection } from '../view/selection.ts';
@@ -8,7 +8,7 @@ import type { Column, SpoolFilter, SpoolOrder } from '../view/spool-list.ts';
 export const VIEWS = ['products', 'spools'] as const;
 export type View = (typeof VIEWS)[number];
 
-/** Search and “Show retired” are of the whole screen, and kept with the other filters. */
+/** Search and “Show retired” apply to the whole screen and live in the filters store. */
 export type ListFilter = Omit<SpoolFilter, 'search' | 'retired'>;
 
 type SpoolList = Readonly<{ view: View; filter: ListFilter; order: SpoolOrder; selection: Selection }>;
@@ -37,7 +37,7 @@ export function chooseView(view: View): void {
   try {
     localStorage.setItem(KEY, view);
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }
 
@@ -49,12 +49,11 @@ export function setOrder(order: SpoolOrder): void {
   useSpoolList.setState({ order });
 }
 
-/** Goes by the order that was chosen last, which the list may not show yet. */
+/** Toggles from the latest order, which the list may not have rendered yet. */
 export function sortBy(column: Column): void {
   useSpoolList.setState(({ order }) => ({ order: orderAfter(order, column) }));
 }
 
-/** Changes what is selected by one of the functions of `view/selection.ts`. */
 export function select(change: (selection: Selection) => Selection): void {
   useSpoolList.setState(({ selection }) => ({ selection: change(selection) }));
 }

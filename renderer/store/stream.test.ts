@@ -24,7 +24,7 @@ const changes = (from: number, to: number, ...changed: Change[]): StreamPush => 
 });
 const reset: StreamPush = { push: 'reset', body: { reason: 'behind' } };
 
-/** What the pushes told, one after the other. */
+/** Returns the kind of effect that each push produces. */
 function told(...pushes: StreamPush[]) {
   let stream: Stream = AWAITING;
   return pushes.map((push) => {
@@ -34,15 +34,15 @@ function told(...pushes: StreamPush[]) {
   });
 }
 
-describe('the stream', () => {
-  it('is nothing to show until the last chunk of the state is here', () => {
+describe("reduceStream", () => {
+  it("emits nothing until the last state chunk arrives", () => {
     expect(told(state(7, true, false, put('a')), state(7, false, true, put('b')))).toEqual([
       'nothing',
       'state',
     ]);
   });
 
-  it('goes on from the index of the state without gaps', () => {
+  it("accepts contiguous changes from the index of the state", () => {
     expect(told(state(7, true, true), changes(7, 9), changes(9, 10))).toEqual([
       'state',
       'changes',
@@ -50,18 +50,18 @@ describe('the stream', () => {
     ]);
   });
 
-  it('is asked for anew where changes are missing, come twice, or come before the state is whole', () => {
+  it("resubscribes on missing, duplicate or premature changes", () => {
     expect(told(state(7, true, true), changes(8, 9)).at(-1)).toBe('resubscribe');
     expect(told(state(7, true, true), changes(7, 8), changes(7, 8)).at(-1)).toBe('resubscribe');
     expect(told(state(7, true, false), changes(7, 8)).at(-1)).toBe('resubscribe');
   });
 
-  it('is asked for anew where chunks of two states are mixed, or one comes after the last', () => {
+  it("resubscribes on mixed or trailing state chunks", () => {
     expect(told(state(7, true, false), state(8, false, true)).at(-1)).toBe('resubscribe');
     expect(told(state(7, true, true), state(7, false, true)).at(-1)).toBe('resubscribe');
   });
 
-  it('is asked for anew after a reset; what still comes of the old one is not heeded', () => {
+  it("resubscribes after a reset and ignores the rest of the old stream", () => {
     const after = told(
       state(7, true, true),
       reset,
@@ -72,7 +72,7 @@ describe('the stream', () => {
     expect(after).toEqual(['state', 'resubscribe', 'nothing', 'nothing', 'state']);
   });
 
-  it('begins anew with a first chunk, whatever was there before', () => {
+  it("restarts on a first chunk in any phase", () => {
     const step = follow(
       follow(AWAITING, state(3, true, false, put('old'))).stream,
       state(5, true, true, put('new')),
@@ -82,7 +82,7 @@ describe('the stream', () => {
   });
 });
 
-describe('whatever happens between a workstation and a page', () => {
+describe("under arbitrary delivery faults", () => {
   type Event =
     | 'write'
     | 'deliver'
@@ -101,7 +101,7 @@ describe('whatever happens between a workstation and a page', () => {
     { weight: 1, arbitrary: fc.record({ chunk: fc.integer({ min: 1, max: 5 }) }) },
   );
 
-  it('a page that follows shows the workstation’s records at its index, and comes to the last', () => {
+  it("matches the workstation at every index and converges on the latest", () => {
     fc.assert(
       fc.property(commandLogs, fc.array(event, { maxLength: 120, size: 'max' }), (commands, events) => {
         const source = new Source(commands);
@@ -120,7 +120,7 @@ describe('whatever happens between a workstation and a page', () => {
         while (source.line.length > 0) page.take(source.line.shift());
         source.write();
         while (source.line.length > 0) page.take(source.line.shift());
-        // One more write lets a gap at the very end be noticed.
+        // One more write exposes a gap at the very end.
         source.writeSomething();
         while (source.line.length > 0) page.take(source.line.shift());
         expect(page.index).toBe(source.index);
@@ -130,7 +130,7 @@ describe('whatever happens between a workstation and a page', () => {
     );
   });
 
-  /** Loses or doubles the next changes on the line. */
+  /** Drops or duplicates the next queued changes. */
   function spoil(line: StreamPush[], how: 'lose changes' | 'double changes') {
     const at = line.findIndex(({ push }) => push === 'changes');
     const found = line[at];
@@ -138,7 +138,7 @@ describe('whatever happens between a workstation and a page', () => {
     line.splice(at, 1, ...(how === 'lose changes' ? [] : [found, found]));
   }
 
-  /** A workstation: its state at every index, and the line to its one page. */
+  /** A fake workstation with its state at every index and a queue of pushes for one page. */
   class Source {
     readonly line: StreamPush[] = [];
     chunk = 2;
@@ -187,10 +187,10 @@ describe('whatever happens between a workstation and a page', () => {
     }
   }
 
-  /** What a page does with what `follow` tells it. */
+  /** A fake page that applies the effects of `reduceStream`. */
   class Page {
     tables: Shop = new Tables();
-    /** Null while nothing whole is followed. */
+    /** Null unless the stream is live. */
     index: number | null = null;
     private stream: Stream = AWAITING;
     private readonly subscribe: () => void;

@@ -1,23 +1,23 @@
 /**
- * Follows the stream of `shared/contract/protocol.ts`: chunks of the state, then changes without gaps.
- * Data in, data out: what to show and when to subscribe anew is returned, not done.
+ * A reducer for the subscription stream: state chunks, then contiguous changes. It returns effects rather
+ * than performing them.
  */
 import type { Push } from '../../shared/contract/protocol.ts';
 import type { Change, Shop } from '../../shared/domain/model.ts';
 import { Tables } from '../../shared/domain/tables.ts';
 
 export type Stream =
-  /** Subscribed, and nothing of the new state is here yet; what still comes belongs to the old. */
+  /** Subscribed, but no new state has arrived. Other pushes belong to the old subscription. */
   | Readonly<{ phase: 'awaiting' }>
   | Readonly<{ phase: 'loading'; index: number; staged: Tables }>
   | Readonly<{ phase: 'live'; index: number }>;
 
 export type Told =
   | Readonly<{ kind: 'nothing' }>
-  /** The whole state is here. */
+  /** The full state has arrived. */
   | Readonly<{ kind: 'state'; tables: Shop; index: number }>
   | Readonly<{ kind: 'changes'; changes: readonly Change[]; index: number }>
-  /** Something is missing: subscribe anew. */
+  /** There is a gap, so subscribe again. */
   | Readonly<{ kind: 'resubscribe' }>;
 
 export type Step = Readonly<{ stream: Stream; told: Told }>;
@@ -26,10 +26,10 @@ export const AWAITING: Stream = { phase: 'awaiting' };
 const nothing: Told = { kind: 'nothing' };
 const resubscribe: Step = { stream: AWAITING, told: { kind: 'resubscribe' } };
 
-/** What the stream itself is made of: the rest that a workstation pushes is told apart before. */
+/** The pushes that make up the stream. The session handles the others. */
 export type StreamPush = Exclude<Push, { push: 'health' | 'action' | 'go' }>;
 
-/** One push taken in. The staged tables of a loading stream are filled in place and belong to it alone. */
+/** Processes one push. A loading stream owns its staged tables and mutates them in place. */
 export function follow(stream: Stream, push: StreamPush): Step {
   if (push.push === 'reset') return resubscribe;
   return push.push === 'state' ? onState(stream, push.body) : onChanges(stream, push.body);

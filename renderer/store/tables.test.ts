@@ -9,7 +9,7 @@ before.commit([
   { table: 'jobs', id: 'j', entity: aJob({ id: 'j' }) },
 ]);
 
-it('puts in, replaces and takes out, in the order of the changes', () => {
+it("applies inserts, updates and deletes in order", () => {
   const after = withChanges(before, [
     { table: 'printers', id: 'b', entity: aPrinter({ id: 'b' }) },
     { table: 'printers', id: 'a', entity: null },
@@ -18,19 +18,19 @@ it('puts in, replaces and takes out, in the order of the changes', () => {
   expect([...after.printers.values()].map(({ id, note }) => [id, note])).toEqual([['b', 'later']]);
 });
 
-it('never changes what somebody looks at', () => {
+it("does not mutate its input", () => {
   withChanges(before, [{ table: 'printers', id: 'a', entity: null }]);
   expect([...before.printers.keys()]).toEqual(['a']);
 });
 
-it('leaves a table that nothing touches the same object, so that nothing of it is drawn anew', () => {
+it("preserves the identity of untouched tables", () => {
   const after = withChanges(before, [{ table: 'printers', id: 'b', entity: aPrinter({ id: 'b' }) }]);
   expect(after.jobs).toBe(before.jobs);
   expect(after.printers).not.toBe(before.printers);
   expect(withChanges(before, [])).toBe(before);
 });
 
-it('keeps what says nothing new the same object, down to the lists of a record that changed', () => {
+it("preserves the identity of unchanged records and nested arrays", () => {
   const told = (note: string) => structuredClone({ ...before.printers.get('a')!, note });
   expect(withChanges(before, [{ table: 'printers', id: 'a', entity: told('') }])).toBe(before);
   const after = withChanges(before, [{ table: 'printers', id: 'a', entity: told('hot') }]);
@@ -39,7 +39,7 @@ it('keeps what says nothing new the same object, down to the lists of a record t
   expect(withChanges(before, [{ table: 'printers', id: 'nobody', entity: null }])).toBe(before);
 });
 
-it('takes any id for a row and for nothing else', () => {
+it("treats Object.prototype names as ordinary ids", () => {
   const after = withChanges(before, [
     { table: 'printers', id: '__proto__', entity: aPrinter({ id: '__proto__' }) },
   ]);

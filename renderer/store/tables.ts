@@ -1,11 +1,11 @@
-/** The replica's tables as this page shows them: never changed in place, replaced where touched. */
+/** Immutable updates of the replica's tables. */
 import type { Change, Shop } from '../../shared/domain/model.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
 import { sharing } from './sharing.ts';
 
 /**
- * The tables after the changes. What says nothing new stays the same object: a table that none of them touches, a
- * record that is told as it is known, and of a record that changed every list in it that did not.
+ * Applies the changes with structural sharing: unchanged tables, records and nested arrays keep their
+ * identity.
  */
 export function withChanges(tables: Shop, changes: readonly Change[]): Shop {
   const next = Object.assign(new ShopTables(), tables);
@@ -17,7 +17,7 @@ export function withChanges(tables: Shop, changes: readonly Change[]): Shop {
     if (entity === (before ?? null)) continue;
     if (!touched.has(table)) Object.assign(next, { [table]: new Map<string, unknown>(next[table]) });
     touched.add(table);
-    // The entity is of the same table still, which the compiler cannot see across a union.
+    // The entity still matches its table, which TypeScript cannot correlate across the union.
     next.put({ ...change, entity } as Change);
   }
   return touched.size === 0 ? tables : next;

@@ -2,15 +2,15 @@ import type { Refusal } from '../../shared/domain/answers.ts';
 import { MAX_UNDO } from '../../shared/domain/undo.ts';
 import type { Commander, Outcome } from './commander.ts';
 
-/** What became of taking several activities back. */
+/** The result of undoing several activities. */
 export type TakenBack = Readonly<{
-  /** Those that were. */
+  /** The activities that were undone. */
   back: readonly string[];
-  /** Why others never can be: a refusal for each. */
+  /** One refusal for each activity that cannot be undone. */
   refused: readonly Refusal[];
-  /** Those that may have been: the same key tells. Nothing was asked for after them. */
+  /** Activities with an unknown outcome; retry with the same key. Nothing was sent after them. */
   unknown: readonly string[];
-  /** What ended it before all were asked for; those can be taken back another time. */
+  /** The failure that stopped the undo early. The remaining activities are still undoable. */
   stopped: Exclude<Outcome, { kind: 'accepted' | 'refused' | 'unknown' }> | null;
 }>;
 

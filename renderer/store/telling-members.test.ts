@@ -20,7 +20,7 @@ const know = (...members: readonly Known[]) =>
     >['health'],
   });
 
-/** What the shop makes of it. */
+/** Returns the activity action and note that the shop records for `action`. */
 function filedOf(action: Action): [string, string] {
   if (action.action === 'rename') return ['member.rename', `Whatever → ${action.name}`];
   if (action.action === 'pin') return [action.pinned ? 'member.pin' : 'member.unpin', laser.name];
@@ -28,7 +28,7 @@ function filedOf(action: Action): [string, string] {
   return [`member.${action.action}`, laser.name];
 }
 
-/** A workstation that files what it is asked for, unless its answer is another one. */
+/** A fake workstation that records an activity for each successful action. */
 function workstation() {
   const archive: Activity[] = [];
   const asked: Action[] = [];
@@ -62,7 +62,7 @@ function workstation() {
 }
 
 const told = () => useDeeds.getState().told;
-/** What the last thing that was told is taken back by. */
+/** Returns the membership change behind the latest toast. */
 const lastDeed = () => useDeeds.getState().members.get(told().at(-1)?.id ?? '');
 
 beforeEach(() => {
@@ -71,7 +71,7 @@ beforeEach(() => {
   know(laser);
 });
 
-describe('what was done about who belongs', () => {
+describe("withMembershipFeedback", () => {
   it.each<[Action, Action]>([
     [
       { action: 'rename', id: 'n-2', name: 'Office' },
@@ -81,7 +81,7 @@ describe('what was done about who belongs', () => {
       { action: 'pin', id: 'n-2', pinned: true },
       { action: 'pin', id: 'n-2', pinned: false },
     ],
-  ])('is told, and taken back by the opposite: %j', async (action, opposite) => {
+  ])("reports %j and undoes it with its inverse", async (action, opposite) => {
     const { manager, asked, settled } = workstation();
     await manager.manage(action);
     expect(await settled()).toBe(true);
@@ -92,7 +92,7 @@ describe('what was done about who belongs', () => {
     expect(useDeeds.getState().undoable).toEqual([]);
   });
 
-  it('is taken back by withdrawing, where it was an invitation', async () => {
+  it("undoes an invitation by revoking it", async () => {
     const { manager, asked, settled, answers } = workstation();
     answers({ ok: true, invitation: { id: 'i-7', text: 'PR1-', qr: null } });
     await manager.manage({ action: 'invite', kind: 'invitation', label: '', uses: 1, hours: 1 });
@@ -105,7 +105,7 @@ describe('what was done about who belongs', () => {
     { action: 'remove', id: 'n-2' },
     { action: 'replace', id: 'n-2', by: 'n-3' },
     { action: 'revoke', id: 'i-1' },
-  ])('is told, and cannot be taken back, nor what was done before it in its place: %j', async (action) => {
+  ])("reports %j and refuses to undo it or skip over it", async (action) => {
     const { manager, asked, settled } = workstation();
     await manager.manage(action);
     await settled();
@@ -115,7 +115,7 @@ describe('what was done about who belongs', () => {
     expect([asked.length, useDeeds.getState().undoable]).toEqual([1, []]);
   });
 
-  it('is taken back once, however often that is asked for', async () => {
+  it("deduplicates concurrent undo requests", async () => {
     const { manager, asked, settled } = workstation();
     await manager.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
@@ -124,7 +124,7 @@ describe('what was done about who belongs', () => {
     expect(asked).toHaveLength(2);
   });
 
-  it('is taken back one after the other, by the names that are told in between', async () => {
+  it("waits for each name to update between consecutive undos", async () => {
     const { manager, asked, settled } = workstation();
     for (const name of ['Office', 'Front desk']) {
       await manager.manage({ action: 'rename', id: 'n-2', name });
@@ -137,7 +137,7 @@ describe('what was done about who belongs', () => {
     expect(asked.at(-1)).toEqual({ action: 'rename', id: 'n-2', name: 'Laser-PC' });
   });
 
-  it('is not told where it was refused, and is not what Ctrl+Z is for', async () => {
+  it("does not report a refused change or make it undoable", async () => {
     const { manager, settled, answers } = workstation();
     answers({ ok: false, code: 'nameTaken', sentence: 'Taken.' });
     await manager.manage({ action: 'rename', id: 'n-2', name: 'Office' });
@@ -145,7 +145,7 @@ describe('what was done about who belongs', () => {
     expect(told()).toEqual([]);
   });
 
-  it('keeps the name that somebody else gave since', async () => {
+  it("does not undo a rename that has been superseded", async () => {
     const { manager, asked, settled } = workstation();
     await manager.manage({ action: 'rename', id: 'n-2', name: 'Office' });
     await settled();
@@ -155,7 +155,7 @@ describe('what was done about who belongs', () => {
     expect(useDeeds.getState().undoable).toEqual([]);
   });
 
-  it('can be taken back later where nobody could be reached', async () => {
+  it("keeps a change undoable if the shop was unavailable", async () => {
     const { manager, settled, answers } = workstation();
     await manager.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
@@ -164,7 +164,7 @@ describe('what was done about who belongs', () => {
     expect(useDeeds.getState().undoable).toEqual([['1']]);
   });
 
-  it('is told of somebody who was let in once both have agreed, and of nobody else who joins', async () => {
+  it("reports an approved joiner once admitted, and ignores other joiners", async () => {
     const { manager, file } = workstation();
     await manager.manage({ action: 'approve', id: 'r-1' });
     file('member.join', 'Office');
@@ -176,7 +176,7 @@ describe('what was done about who belongs', () => {
     expect(lastDeed()?.back).toEqual({ action: 'remove', id: 'n-4' });
   });
 
-  it('is not told of somebody in another shop', async () => {
+  it("does not report a joiner in another shop", async () => {
     const { manager, file } = workstation();
     await manager.manage({ action: 'approve', id: 'r-1' });
     shop = 'theirs';

@@ -1,4 +1,4 @@
-/** Tells what was done from this window about who belongs to the shop, and takes it back. */
+/** Adds toasts and undo to this window's membership changes. */
 import type { Action, Managed } from '../../shared/contract/membership.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import { forget, type MemberDeed, tellDone, useDeeds } from './done.ts';
@@ -9,17 +9,16 @@ import type { useReplica } from './replica.ts';
 
 export type TellingManager = Manager &
   Readonly<{
-    /** Takes it back, once where it is asked for twice. Never rejects. */
+    /** Undoes the change. Concurrent calls share one request. Never rejects. */
     takeBack: (deed: MemberDeed) => Promise<Managed>;
   }>;
 
 type Replica = Pick<typeof useReplica, 'getState' | 'subscribe'>;
 
-/** Codes of failures after which the same may be tried again. */
 const OPEN = ['unavailable', 'unknownOutcome', 'internal'];
-/** A newcomer has three minutes to compare the digits, and is let in soon after. */
+/** A joiner has three minutes to compare the digits and is admitted soon after. */
 const JOINING_MS = 4 * 60_000;
-/** Who belongs is told anew a moment after it was changed, unless the connection is lost. */
+/** The member list updates shortly after a change, unless the connection is lost. */
 const TOLD_MS = 1_000;
 
 export function tellingMembers(
@@ -35,7 +34,10 @@ export function tellingMembers(
     tellDone({ id: did.id, did, undo: [did.id], member: { filed: did, sent, back } });
   };
 
-  /** Who was let in belongs once somebody there has agreed, too. @param known who belonged before */
+  /**
+   * Reports an approved joiner once it has also confirmed and become a member.
+   * @param known ids of the earlier members
+   */
   const tellJoined = async (sent: Action, by: By, known: readonly string[], end: number): Promise<void> => {
     const joined = await until(
       replica,
@@ -49,7 +51,7 @@ export function tellingMembers(
     else tell(found, sent, { action: 'remove', id });
   };
 
-  /** What is taken back next goes by the names that are told. */
+  /** Waits for a rename to reach the member list, which the next undo checks. */
   const untilNamed = async (done: Action): Promise<void> => {
     if (done.action !== 'rename') return;
     await until(
@@ -98,20 +100,20 @@ export function tellingMembers(
     takeBack(deed) {
       const taken = underWay.get(deed) ?? takeBack(deed).finally(() => underWay.delete(deed));
       underWay.set(deed, taken);
-      // Whoever presses Ctrl+Z again meanwhile means what was done before.
+      // Another Ctrl+Z in the meantime should undo the previous action.
       follow(taken.then(() => true));
       return taken;
     },
   };
 }
 
-/** What is gone, a workstation or an invitation, has nothing about it left to be taken back. */
+/** Drops the undo entries of a removed workstation or revoked invitation. */
 function forgetAbout(gone: string): void {
   for (const [id, { back }] of useDeeds.getState().members)
     if (back !== null && 'id' in back && back.id === gone) forget(id);
 }
 
-/** What `look` finds as soon as it finds something; null: nothing in that time, or this is another shop by then. */
+/** Resolves with the first defined result of `find`, or null on timeout or if the shop changes. */
 function until<T>(
   { getState, subscribe }: Replica,
   look: () => T | undefined,

@@ -30,7 +30,10 @@ function filed(
   };
 }
 
-/** @param does what the command files, behind what is there; `until`: when it is answered */
+/**
+ * @param recorded the activities that the command appends
+ * @param until delays the response
+ */
 function telling(
   archive: Activity[],
   does: readonly Activity[],
@@ -64,8 +67,8 @@ function telling(
 
 const settle = () => new Promise((resolve) => setTimeout(resolve, 5));
 
-describe('what was done', () => {
-  it('is told, and nothing that was done before or by others', async () => {
+describe("feedback for a single command", () => {
+  it("reports its own activity, not earlier or unrelated ones", async () => {
     const { commander, told } = telling([filed(1)], [filed(2, 'spool.weigh', 'S-2'), filed(3)]);
     expect(await commander.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
     await vi.waitFor(() => expect(told).toEqual([{ id: '3', did: filed(3), undo: ['3'] }]));
@@ -75,7 +78,7 @@ describe('what was done', () => {
     expect(same.told).toEqual([]);
   });
 
-  it('is told of a new record by the id that it got, and can be taken back, too', async () => {
+  it("reports a new record by its assigned id and makes it undoable", async () => {
     const create: CommandInput = {
       type: 'spool.create',
       filament: { id: 'F-1' },
@@ -88,7 +91,7 @@ describe('what was done', () => {
     await vi.waitFor(() => expect(told).toEqual([{ id: '1', did: made, undo: ['1'] }]));
   });
 
-  it('is told of a copy of a job that was being printed already, of which only a print changes', async () => {
+  it("reports starting another copy of a running job, which changes only a print", async () => {
     const change = { table: 'prints', id: 'P-2', before: null, after: { job: 'J-1' } } as const;
     const started = { ...filed(1, 'job.start'), changes: [change] };
     const { commander, told } = telling([], [started], { kind: 'accepted', id: 'J-1' });
@@ -96,14 +99,14 @@ describe('what was done', () => {
     await vi.waitFor(() => expect(told).toMatchObject([{ did: started, undo: ['1'] }]));
   });
 
-  it('is told of nothing that was refused', async () => {
+  it("reports nothing for a failed command", async () => {
     const { commander, told } = telling([], [], { kind: 'unavailable' });
     await commander.send(weigh, 'key');
     await settle();
     expect(told).toEqual([]);
   });
 
-  it('is told from the same that somebody else did meanwhile, however much else was done', async () => {
+  it("finds its activity among many, including identical ones by other actors", async () => {
     const others = [
       { ...filed(1), operator: 'Bo' },
       { ...filed(2), workstation: 'Office' },
@@ -114,13 +117,13 @@ describe('what was done', () => {
     await vi.waitFor(() => expect(told).toMatchObject([{ id: '53', undo: ['53'] }]));
   });
 
-  it('and done twice is told twice', async () => {
+  it("reports a repeated command twice", async () => {
     const { commander, told } = telling([], [filed(1), filed(2)]);
     await Promise.all([commander.send(weigh, 'one'), commander.send(weigh, 'two')]);
     await vi.waitFor(() => expect(told.map(({ id }) => id)).toEqual(['1', '2']));
   });
 
-  it('is forgotten once it is taken back or cannot be, and not while that is open', async () => {
+  it("removes an activity from the undo stack only once its undo settles", async () => {
     const undo: CommandInput = { type: 'activity.undo', id: '1' };
     const undone = filed(2, 'activity.undo', 'S-1', '1');
     const back = telling([filed(1)], [undone]);
@@ -134,7 +137,7 @@ describe('what was done', () => {
     expect(open.forgotten).toEqual([]);
   });
 
-  it('takes nothing from the command where the workstation cannot be read from', async () => {
+  it("returns the outcome even if the archive cannot be read", async () => {
     const { commander, told, breaks } = telling([], [filed(1)]);
     breaks();
     expect(await commander.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
@@ -143,14 +146,14 @@ describe('what was done', () => {
   });
 });
 
-describe('the last thing that was done', () => {
+describe("settled", () => {
   const begun = (outcome?: Outcome) => {
     let answer = () => {};
     const answered = new Promise<void>((resolve) => (answer = resolve));
     return { ...telling([], [filed(1)], outcome, answered), answer };
   };
 
-  it('is known once it is told, however long it is being saved', async () => {
+  it("waits until the last command is reported", async () => {
     const { commander, told, answer } = begun();
     expect(await commander.settled()).toBe(true);
     void commander.send(weigh, 'key');
@@ -161,7 +164,7 @@ describe('the last thing that was done', () => {
     expect(await settled).toEqual([true, 1]);
   });
 
-  it('is not the one before where it was refused, or nobody knows', async () => {
+  it("resolves with false if the last outcome is unknown or unreadable", async () => {
     const refused = begun({ kind: 'unknown' });
     void refused.commander.send(weigh, 'key');
     refused.answer();
@@ -174,14 +177,14 @@ describe('the last thing that was done', () => {
     expect(await unread.commander.settled()).toBe(false);
   });
 
-  it('does not wait for what is being taken back', async () => {
+  it("does not wait for an undo", async () => {
     const { commander } = begun();
     void commander.send({ type: 'activity.undo', id: '1' }, 'key');
     expect(await commander.settled()).toBe(true);
   });
 });
 
-describe('what was done with many at once', () => {
+describe("feedback for a batch", () => {
   const edit = (id: string): SingleInput => ({ type: 'spool.edit', id, note: 'dry' });
   const batch = (...commands: SingleInput[]): CommandInput => ({ type: 'batch', commands });
   const accepted = (begin: number, end: number): Outcome => ({
@@ -190,7 +193,7 @@ describe('what was done with many at once', () => {
     filed: [begin, end],
   });
 
-  it('is told as one thing, and taken back as one, the latest first', async () => {
+  it("reports one action that is undone as a group, newest first", async () => {
     const { commander, told } = telling([], [], accepted(4, 6));
     await commander.send(batch(edit('S-1'), edit('S-2'), edit('S-3')), 'key');
     await vi.waitFor(() =>
@@ -205,14 +208,14 @@ describe('what was done with many at once', () => {
     await vi.waitFor(() => expect(told).toMatchObject([{ did: { action: 'spool.create', count: 6 } }]));
   });
 
-  it('with one record is told as that, and all of it is taken back', async () => {
+  it("reports a single-record batch as its last activity and undoes all of it", async () => {
     const done = filed(2);
     const { commander, told } = telling([filed(1, 'spool.edit')], [done], accepted(0, 2));
     await commander.send(batch({ type: 'spool.edit', id: 'S-1', emptyReelMg: 1 }, weigh), 'key');
     await vi.waitFor(() => expect(told).toEqual([{ id: '2', did: done, undo: ['2', '1'] }]));
   });
 
-  it('of a file is told, and taken back as one', async () => {
+  it("reports an import as one undoable action", async () => {
     const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
     const made = [filed(1, make.type, 'PR-1'), filed(2, make.type, 'PR-2')].map((one) => ({
       ...one,
@@ -225,14 +228,14 @@ describe('what was done with many at once', () => {
     );
   });
 
-  it('is not told where nothing of it was another thing than before', async () => {
+  it("reports nothing if the batch changed nothing", async () => {
     const { commander, told } = telling([], [], accepted(3, 3));
     await commander.send(batch(edit('S-1'), edit('S-2')), 'key');
     await settle();
     expect(told).toEqual([]);
   });
 
-  it('is told once when it is taken back', async () => {
+  it("reports its undo once", async () => {
     const { commander, told, forgotten } = telling([], []);
     expect(await commander.takeBack(['6', '5'])).toEqual({
       back: ['6', '5'],
@@ -245,7 +248,7 @@ describe('what was done with many at once', () => {
   });
 });
 
-describe('what is told', () => {
+describe("undo store", () => {
   beforeEach(() => useDeeds.setState({ told: [], undoable: [] }));
   const one = (id: number, undoable = true): Done => ({
     id: String(id),
@@ -257,7 +260,7 @@ describe('what is told', () => {
     return [told.map(({ id }) => id), undoable.map((group) => group.join(' '))];
   };
 
-  it('is three things at most; more can be taken back', () => {
+  it("shows at most three toasts but keeps more actions undoable", () => {
     for (const id of [1, 2, 3, 4]) tellDone(one(id, id !== 2));
     expect(ids()).toEqual([
       ['2', '3', '4'],
@@ -265,13 +268,13 @@ describe('what is told', () => {
     ]);
   });
 
-  it('is taken back the last first, whichever was told first', () => {
+  it("orders the stack by activity, not by reporting order", () => {
     tellDone(one(7));
     tellDone({ id: '0–3', did: { action: 'spool.create', count: 3 }, undo: ['3', '2', '1'] });
     expect(ids()[1]).toEqual(['3 2 1', '7']);
   });
 
-  it('can be taken back after it is told no more, but not twice', () => {
+  it("keeps a dismissed action undoable until it is undone", () => {
     tellDone(one(1));
     dismiss('1');
     expect(ids()).toEqual([[], ['1']]);
@@ -279,7 +282,7 @@ describe('what is told', () => {
     expect(ids()).toEqual([[], []]);
   });
 
-  it('and was done together is taken back as far as it has not been', () => {
+  it("keeps the rest of a partly undone group", () => {
     tellDone({ id: '1–3', did: { action: 'spool.move', count: 3 }, undo: ['3', '2', '1'] });
     forget('3');
     expect(ids()).toEqual([['1–3'], ['2 1']]);
@@ -290,8 +293,8 @@ describe('what is told', () => {
   });
 });
 
-describe('what is taken back with one command', () => {
-  it('has one key until that is settled, and another one than a part of it', () => {
+describe("undoKey", () => {
+  it("is stable until the undo settles and differs for a subset", () => {
     const key = undoKey('8', '7');
     expect(undoKey('8', '7')).toBe(key);
     expect(undoKey('7')).not.toBe(key);

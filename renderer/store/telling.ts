@@ -1,4 +1,4 @@
-/** Tells what commands did, and takes back what was done with one click. */
+/** Adds toasts and undo to commands. */
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Commander, Outcome } from './commander.ts';
@@ -15,43 +15,44 @@ type Telling = Readonly<{
   forget: (id: string) => void;
 }>;
 
-/** A commander that tells what it did, and takes back what was done with one click. */
 export type TellingCommander = Commander &
   Readonly<{
-    /** Takes these activities back in this order, and tells it once. Never rejects. */
+    /** Undoes the activities in order and shows one toast. Never rejects. */
     takeBack: (activities: readonly string[]) => Promise<TakenBack>;
-    /** Of all that is done from this window: once that is told, the last of it is known. */
+    /** Resolves once all of this window's actions are reported, so that the undo stack is current. */
     settled: OwnDeeds['settled'];
   }>;
 
-/** What goes wrong with the telling is no concern of the command's. */
+/** Wraps a client. A failure to report never affects the command's outcome. */
 export function tellingDone(
   commander: Commander,
   reader: Reader,
   { fromNow, filed, follow, settled }: OwnDeeds,
   telling: Telling = { tell: tellDone, forget },
 ): TellingCommander {
-  /** How it will be found what a command did. To be called before it is sent: what it files comes behind what is there now. */
+  /**
+   * Returns a function that finds what the command did. Call before sending, to take the activity checkpoint.
+   */
   const finderOf = (command: CommandInput): ((outcome: Accepted) => Promise<Done | null | 'unread'>) => {
     if (command.type === 'batch') return (outcome) => together(reader, command, outcome);
     const by = fromNow();
     return ({ id }) => alone(command, id, (isIt) => filed(by, isIt));
   };
 
-  /** Gives whether what was done is known. */
+  /** Resolves with whether the command's effect is known. */
   const tellFound = async (found: Promise<Done | null | 'unread'>): Promise<boolean> => {
     const done = await found;
     if (done !== null && done !== 'unread') telling.tell(done);
     return done !== 'unread';
   };
 
-  /** What takes something back is not taken back in turn: the next Ctrl+Z is for what was done before that. */
+  /** An undo is not itself undoable: the next Ctrl+Z applies to the previous action. */
   const tellBack = async (activities: readonly string[]): Promise<void> => {
     const did = await tookBack(reader, activities);
     if (did !== null) telling.tell({ id: `undo ${activities.join(' ')}`, did, undo: [] });
   };
 
-  /** Keeps each command until it is answered, so that the next window can ask about it. */
+  /** Persists each command until it is answered, so that the next window can retry it. */
   const sendTracked: Commander['send'] = async (command, key) => {
     unanswered.put(key, command);
     const outcome = await commander.send(command, key);
@@ -84,13 +85,13 @@ export function tellingDone(
 
 type Accepted = Extract<Outcome, { kind: 'accepted' }>;
 
-/** What was taken back, to be told; null where that is nothing, or cannot be read. */
+/** Describes an undo for its toast. Returns null if nothing was undone or the activity cannot be read. */
 async function tookBack(reader: Reader, activities: readonly string[]): Promise<Done['did'] | null> {
   const [only, ...others] = activities;
   if (only === undefined) return null;
   if (others.length > 0) return { action: 'activity.undo', count: activities.length };
   try {
-    // Activities are numbered from 1, in the order in which they are filed.
+    // Activities are numbered from 1 in archive order.
     const [original] = (await reader.page('activity', Number(only), 1)).records;
     return original === undefined ? null : { original };
   } catch {
@@ -99,9 +100,9 @@ async function tookBack(reader: Reader, activities: readonly string[]): Promise<
 }
 
 /**
- * What a command did; null where nothing was another thing than before.
- * @param made the id of what it is about, as the answer has it
- * @param find the first of its activities that is like that
+ * Describes what a command did. Returns null if it changed nothing.
+ * @param recordId the id in the response
+ * @param find returns the command's first matching activity
  */
 async function alone(
   command: SingleInput,
@@ -113,18 +114,16 @@ async function alone(
   return { id: found.id, did: found, undo: [found.id] };
 }
 
-/** @param id of a record, as the answer to a command has it */
+/** @param id the record id in the command's response */
 function isAbout({ action, changes }: Activity, id: string): boolean {
   if (changes.some((change) => change.id === id)) return true;
-  // Of a job that is being printed already another start, or another spool, changes its prints alone.
+  // Starting another copy of a running job, or changing its spool, changes only its prints.
   return action.startsWith('job.') && !changes.some(({ table }) => table === 'jobs');
 }
 
 type Batch = Extract<CommandInput, { type: 'batch' }>;
 
-/**
- * What several commands did; null where nothing was another thing than before.
- */
+/** Describes what a batch did. Returns null if it changed nothing. */
 async function together(
   reader: Reader,
   { commands }: Batch,
@@ -133,11 +132,11 @@ async function together(
   if (end <= begin) return null;
   const id = `${begin}–${end}`;
   const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
-  // Each that makes a record without naming it makes another one.
+  // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
   if (undo.length > 1 && records.size !== 1) return { id, did: summarise(commands, undo.length), undo };
   try {
-    // All of it was about one record: the last of it says what it was for.
+    // The batch concerns one record, so its last activity describes it best.
     const [activity] = (await reader.page('activity', end, 1)).records;
     return activity === undefined ? 'unread' : { id: activity.id, did: activity, undo };
   } catch {

@@ -1,4 +1,4 @@
-/** Dark, light, or as the system is. */
+/** The colour theme, persisted in `localStorage`. */
 import { create } from 'zustand';
 
 export const THEMES = ['system', 'light', 'dark'] as const;
@@ -17,7 +17,7 @@ function stored(): Theme {
 
 export const useTheme = create<{ theme: Theme }>()(() => ({ theme: stored() }));
 
-/** Puts the theme onto the page; the style sheets do the rest. */
+/** Sets the `data-theme` attribute that the stylesheets use. */
 export function applyTheme(theme: Theme): void {
   if (theme === 'system') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = theme;
@@ -29,6 +29,6 @@ export function chooseTheme(theme: Theme): void {
   try {
     localStorage.setItem(KEY, theme);
   } catch {
-    // Not kept, then: the choice holds as long as this page.
+    // Storage is unavailable, so the setting lasts until the page closes.
   }
 }

@@ -7,7 +7,7 @@ import { prepareTrans } from './trans.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('a text with something drawn in its middle is said whole, in any language, and nothing complains', () => {
+it("renders messages with embedded components in any language, without warnings", () => {
   const complaints = vi.spyOn(console, 'warn');
   prepareTrans();
   const drawn = ({ t }: typeof ENGLISH) =>

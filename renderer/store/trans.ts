@@ -1,13 +1,13 @@
-/** `Trans` of react-i18next draws nothing without an instance to ask for its habits, even where `t` is handed in. */
+/** react-i18next's `Trans` needs a global instance for its options, even when `t` is passed in. */
 import { createInstance } from 'i18next';
 import { setI18n } from 'react-i18next';
 
-/** To be called once, before anything is drawn. The instance has no texts: those come from `t` (`useWords`). */
+/** Call once before the first render. The instance has no messages; they come from `useTranslator`. */
 export function prepareTrans(): void {
   const habits = createInstance({
     fallbackLng: false,
     resources: {},
-    // React escapes.
+    // React already escapes values.
     interpolation: { escapeValue: false },
     initAsync: false,
   });

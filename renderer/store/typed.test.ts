@@ -5,10 +5,10 @@ import { forgetTyped, keepTyped, withTyped } from './typed.ts';
 const atFirst = { label: '', uses: '1' };
 const kept = () => useDesk.getState().draft?.values;
 
-describe('what is typed in a form that makes no command', () => {
+describe("draft fields", () => {
   beforeEach(() => openDialog({ form: 'shop.invite' }));
 
-  it('is the draft of the form: what differs from what it holds at first, and nothing else', () => {
+  it("stores only the fields that differ from their initial values", () => {
     keepTyped(atFirst, { label: 'Cellar' });
     keepTyped(atFirst, { uses: '5' });
     expect(kept()).toEqual({ label: 'Cellar', uses: '5' });
@@ -18,13 +18,13 @@ describe('what is typed in a form that makes no command', () => {
     expect(kept()).toEqual({});
   });
 
-  it('may be that something is empty which is not at first', () => {
+  it("stores a field that was cleared", () => {
     keepTyped({ name: 'Office' }, { name: '' });
     expect(kept()).toEqual({ name: '' });
     expect(withTyped({ name: 'Office' }, kept())).toEqual({ name: '' });
   });
 
-  it('is put into the fields that there are', () => {
+  it("restores only fields that exist", () => {
     expect(withTyped(atFirst, { uses: 'any', gone: 'x' })).toEqual({ label: '', uses: 'any' });
     expect(withTyped(atFirst)).toEqual(atFirst);
   });

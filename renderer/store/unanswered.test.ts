@@ -11,7 +11,7 @@ import { createUnanswered } from './unanswered.ts';
 const HOUR_MS = 3_600_000;
 const finish: CommandInput = { type: 'job.finish', id: 'J-1' };
 
-/** A browser with one store for all its windows of a workstation. */
+/** Simulates a browser whose windows share storage and locks. */
 function browser() {
   const storage = memoryStorage();
   const locks = sharedLocks();
@@ -36,8 +36,8 @@ function browser() {
 }
 const settle = () => new Promise((resolve) => setTimeout(resolve, 0));
 
-describe('what a button sent', () => {
-  it('and was answered is forgotten', async () => {
+describe("an unconfirmed command", () => {
+  it("is removed once answered", async () => {
     const { open, storage } = browser();
     const first = open();
     first.put('key', finish);
@@ -48,7 +48,7 @@ describe('what a button sent', () => {
     expect(await open().left()).toEqual([]);
   });
 
-  it('and was not answered when its window went is told by the next one, which can ask by the same key', async () => {
+  it("passes to the next window with its key", async () => {
     const { open } = browser();
     const first = open();
     first.put('key', finish);
@@ -61,14 +61,14 @@ describe('what a button sent', () => {
     expect(await open().left()).toEqual([]);
   });
 
-  it('is not told by another window while its own is there', async () => {
+  it("is not adopted while its window is open", async () => {
     const { open } = browser();
     open().put('key', finish);
     await settle();
     expect(await open().left()).toEqual([]);
   });
 
-  it('is as old as it was first sent, however often it is asked for', async () => {
+  it("keeps its original timestamp across retries", async () => {
     const { open, pass } = browser();
     const first = open();
     first.put('key', finish);
@@ -83,7 +83,7 @@ describe('what a button sent', () => {
   it.each([
     ['1 hour', -1, true],
     ['a month', -720, false],
-  ])('can be asked for after the clock was set back by %s: by %i h, %s', async (_, hours, canAsk) => {
+  ])("is retryable after the clock is set back by %s (%i h): %s", async (_, hours, canAsk) => {
     const { open, pass } = browser();
     const first = open();
     first.put('key', finish);
@@ -94,7 +94,7 @@ describe('what a button sent', () => {
     expect(left?.doubt !== null).toBe(canAsk);
   });
 
-  it('is nothing where somebody broke what was kept', async () => {
+  it("is discarded if its stored data is corrupt", async () => {
     const { open, storage } = browser();
     storage.setItem('printraft.act.a', '{');
     storage.setItem('printraft.act.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
@@ -102,7 +102,7 @@ describe('what a button sent', () => {
     expect(storage.length).toBe(0);
   });
 
-  it('in one shop is neither told nor asked about in another one', async () => {
+  it("is neither reported nor retried in another shop", async () => {
     const { open, storage, join, pass } = browser();
     const first = open();
     first.put('key', finish);
@@ -123,10 +123,10 @@ describe('what a button sent', () => {
   });
 });
 
-describe('a window that is opened again', () => {
+describe("reportOrphanedCommands", () => {
   beforeEach(() => useDesk.setState({ notices: {}, waiting: {} }));
 
-  it('says of each what it was about, one after the other over every screen', async () => {
+  it("queues one page-level notice per command", async () => {
     const start: CommandInput = { type: 'job.start', id: 'J-2' };
     const left = () =>
       Promise.resolve([

@@ -1,6 +1,6 @@
 /**
- * What a button has sent and nobody has answered yet. It outlives its window: the next one says so, and can ask by the
- * same key what became of it. (What a form sends is in its draft: `drafts.ts`.)
+ * Persists unconfirmed button commands so that the next window can report them and retry with the same key. A
+ * form's command is stored in its draft instead.
  */
 import { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
@@ -14,28 +14,28 @@ import { shopHere } from './shop-here.ts';
 
 export type Left = Readonly<{
   command: CommandInput;
-  /** Null: it is too late to ask, since the same would be done again. */
+  /** Null if the command is too old to retry without applying it twice. */
   doubt: Doubt | null;
 }>;
 
 export type Unanswered = Readonly<{
   put: (key: string, command: CommandInput) => void;
-  /** It was answered, or nobody wants to know any more. */
+  /** Call when the command is answered or its notice is dismissed. */
   remove: (key: string) => void;
-  /** What windows that are gone have left in this shop, the oldest first. From then on it is this window's. */
+  /** Takes ownership of the commands that closed windows left in this shop and returns them, oldest first. */
   left: () => Promise<readonly Left[]>;
 }>;
 
 const PREFIX = 'printraft.act.';
 
 const Kept = z.object({
-  /** When it was sent first, epoch milliseconds. */
+  /** Time of the first attempt, in epoch ms. */
   at: z.number(),
   command: SentCommand,
   ...OfShop,
 });
 
-/** @param storage the window's `localStorage`; null where the browser gives none */
+/** @param storage `localStorage`, or null if it is unavailable */
 export function createUnanswered(
   storage: Storage | null,
   claims: Claims,
@@ -43,13 +43,13 @@ export function createUnanswered(
   now: () => number = Date.now,
 ): Unanswered {
   const read = (key: string) => readKept(Kept, storage, PREFIX + key);
-  // A clock that was set back tells nothing of how old it is.
+  // If the clock was set back, the real age is unknown.
   const isTooOld = (at: number) => Math.abs(now() - at) >= MAX_DOUBT_MS;
   const remove = (key: string) => {
     storage?.removeItem(PREFIX + key);
     claims.release(key);
   };
-  /** Of another shop: nothing for this window. */
+  /** Also deletes another shop's entry once it has expired. */
   const isElsewhere = (key: string) => {
     const kept = read(key);
     if (kept === null || isOf(kept, shop())) return false;
@@ -62,7 +62,7 @@ export function createUnanswered(
       const at = read(key)?.at ?? now();
       if (!writeKept(storage, PREFIX + key, { at, command }, shop())) return;
       void claims.take(key).then(() => {
-        // The answer may have come first.
+        // The response may have arrived before the lock.
         if (storage?.getItem(PREFIX + key) === null) claims.release(key);
       });
     },
@@ -71,7 +71,7 @@ export function createUnanswered(
       const found: (Left & { at: number })[] = [];
       for (const key of idsIn(storage, PREFIX)) {
         if (isElsewhere(key) || claims.has(key) || !(await claims.take(key, LET_GO_MS))) continue;
-        // Whoever had it may have got its answer meanwhile.
+        // The previous owner may have received its response in the meantime.
         const kept = read(key);
         if (kept === null) {
           remove(key);
@@ -87,5 +87,5 @@ export function createUnanswered(
   };
 }
 
-/** This window's. */
+/** This window's instance. */
 export const unanswered: Unanswered = createUnanswered(browserStorage(), browserClaims, shopHere);

@@ -5,7 +5,7 @@ import { type ArchiveView, type OpenArchive, openArchive } from './archive.ts';
 import { useReader } from './reader.ts';
 import { useReplica } from './replica.ts';
 
-/** An archive as it is, for as long as the component is shown, and how to read on. */
+/** Follows an archive while the component is mounted. `older` loads more. */
 export function useArchive<A extends ArchiveName>(
   archive: A,
 ): ArchiveView<A> & Readonly<{ older: (isEnough?: Parameters<OpenArchive<A>['older']>[0]) => void }> {

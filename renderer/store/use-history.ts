@@ -4,12 +4,12 @@ import { type HistoryView, openHistory } from './history.ts';
 import { type HistoryQuery, useReader } from './reader.ts';
 import { useReplica } from './replica.ts';
 
-/** What was found of that in the archive so far, and how to look on; while the component is shown. */
+/** Searches archived jobs while the component is mounted. `more` loads further results. */
 export function useHistory(query: HistoryQuery): HistoryView & Readonly<{ more: () => void }> {
   const reader = useReader();
   const [history] = useState(() => openHistory(reader, useReplica));
   useEffect(() => history.follow(), [history]);
-  // After every drawing: it does something only where the words are other ones.
+  // Runs after every render, but does nothing unless the query changed.
   useEffect(() => history.look(query));
   const view = useStore(history.store);
   return { ...view, more: history.more };

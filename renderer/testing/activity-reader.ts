@@ -1,10 +1,10 @@
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Reader } from '../store/reader.ts';
 
-/** Reads the activities of that list, the oldest first, as long as it is by then. */
+/** A reader over a live array of activities, which is ordered oldest first. */
 export const readerOf = (archive: readonly Activity[]): Reader => ({
   page: (_archive, before, limit = 100) =>
-    // Of the archives only this one is asked for.
+    // Tests read only the activity archive.
     Promise.resolve({
       records: archive
         .slice(0, before ?? archive.length)

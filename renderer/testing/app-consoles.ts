@@ -1,4 +1,4 @@
-/** Consoles in the windows of real apps, over IPC. */
+/** Drives the UI in the windows of real desktop apps, over IPC. */
 import { chromium } from 'playwright-core';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import type { RunningApp } from '../../electron/testing/app-process.ts';
@@ -8,21 +8,21 @@ import type { Consoles } from './consoles.ts';
 import { watchPages } from './faults.ts';
 import { forgetDrafts } from './fresh.ts';
 
-/** The window of one app process, driven over the DevTools protocol. */
+/** An app's window, driven over the DevTools protocol. */
 type Driven = Readonly<{ browser: Browser; page: Page }>;
-/** What has been told of an app's main process. */
+/** Tracks how many of a main process's violations have been reported. */
 type Watched = { readonly app: RunningApp; readonly number: number; told: number };
 
-/** The app's own files, and nothing of any network. */
+/** Allows the app's own files and no network access. */
 const mayAsk = ({ protocol }: URL) => protocol === 'app:';
-/** What the main process says of a page that tried what it may not: see electron/desktop/breaches.ts. */
+/** Logged by the main process when a page attempts something forbidden. */
 const BREACH = /^.*Policy violation.*$/gm;
 
-/** @param appOf the app of the workstation of a number, as it runs now */
+/** @param appOf returns the running app of a workstation */
 export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles {
   const driven = new Map<RunningApp, Promise<Driven>>();
   const watched: Watched[] = [];
-  /** Of the pages whose size is not their window's: it is theirs for as long as who asked for it stays. */
+  /** Sessions of resized pages. A size override lasts as long as its session is attached. */
   const resized = new Map<Page, CDPSession>();
   const faults: string[] = [];
   let isCrashing = false;
@@ -44,17 +44,17 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
     if (known) return known;
     const started = drive(app, number);
     driven.set(app, started);
-    // Whoever comes next tries anew.
+    // Let the next caller retry.
     started.catch(() => driven.delete(app));
     watched.push({ app, number, told: 0 });
     return started;
   };
-  /** The page that a window shows anew after its process had ended; null: not yet. Rejects where there is none to talk to. */
+  /** Returns the page reloaded after a crash, or null while it loads. Rejects if there is no page. */
   const returned = async (number: number): Promise<Page | null> => {
     const { page } = await windowOf(number);
     return (await page.evaluate(() => document.readyState === 'complete')) ? page : null;
   };
-  /** What the main processes told of since the last time. */
+  /** Returns the violations logged since the last call. */
   const breaches = () =>
     watched.flatMap((each) => {
       const all = each.app.stderr.match(BREACH) ?? [];
@@ -69,7 +69,7 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
       await page.emulateMedia({ colorScheme });
       await resized.get(page)?.detach();
       resized.delete(page);
-      // As a window that has just been opened: what the one before kept in its session is gone.
+      // Simulate a new window by clearing the previous one's drafts and session.
       await page.evaluate(forgetDrafts);
       await page.evaluate(() => {
         sessionStorage.clear();
@@ -89,10 +89,10 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
       isCrashing = true;
       const gone = new Promise((resolve) => page.once('crash', resolve));
       const session = await page.context().newCDPSession(page);
-      // Of what crashes no answer comes.
+      // A crashing page never responds.
       void session.send('Page.crash').catch(() => undefined);
       await gone;
-      // The app loads another page, which a connection of before does not know; one made too soon meets the crashed one.
+      // The old connection cannot see the replacement page, and one made too early finds the crashed page.
       const back = await until(
         'the page is back',
         async () => {
@@ -108,7 +108,7 @@ export function openAppConsoles(appOf: (number: number) => RunningApp): Consoles
     },
     reopen: async (number) => (await windowOf(number)).page,
     takeFaults: () => [...faults.splice(0), ...breaches()],
-    // The window is the app's and stays; `open` begins it anew.
+    // The window belongs to the app and stays open; `open` resets it.
     closePages: () => Promise.resolve(),
     async close() {
       const all = await Promise.all(driven.values());

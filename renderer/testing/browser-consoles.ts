@@ -1,4 +1,4 @@
-/** Consoles in a real Chromium, over WebSockets. */
+/** Drives the web UI in a real Chromium, over WebSockets. */
 import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { inject } from 'vitest';
@@ -12,15 +12,15 @@ import { forgetDraftsOnce } from './fresh.ts';
 
 export type BrowserConsoles = Consoles &
   Readonly<{
-    /** A window that shows something else than a console. */
+    /** Opens a page that is not the web UI. */
     openElsewhere: (url: string) => Promise<Page>;
   }>;
 
-/** A console that looks for its killed workstation fails to connect, which Chromium tells as an error. */
+/** Errors that Chromium logs while the UI tries to reconnect to a killed workstation. */
 const LOOKING =
   /^WebSocket connection to '(ws:\/\/[^/]+)\/console' failed|net::ERR_CONNECTION_(REFUSED|RESET)/;
 
-/** @param url where the workstation of a number answers, without a slash at the end */
+/** @param url returns a workstation's origin, without a trailing slash */
 export async function openBrowserConsoles(url: (number: number) => string): Promise<BrowserConsoles> {
   const browser: Browser = await chromium.launch(launchOptions(await findBrowser()));
   const contexts = new Map<string, Promise<BrowserContext>>();
@@ -29,7 +29,7 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
   const faults: string[] = [];
   const crashed = new WeakSet<Page>();
 
-  /** Windows of one workstation share a profile, which makes them quick to open; what a window keeps, they do not. */
+  /** A workstation's pages share a profile, so they open quickly, but not their session storage. */
   const contextFor = (name: string, options: OpenOptions, prepare: (context: BrowserContext) => void) => {
     const key = `${name} ${options.colorScheme ?? ''}`;
     const known = contexts.get(key);
@@ -42,14 +42,14 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
       return context;
     });
   };
-  /** Windows that are open side by side have a process each, as their users' have; one that is alone gets a used one. */
+  /** Concurrent pages get a process each, as in real use. A lone page reuses a warm one. */
   const blank = async (context: BrowserContext, origin: string | null) => {
     if (origin === null || [...pages].some((page) => page.context() === context)) return context.newPage();
     const opener = openers.get(context) ?? (await openOpener(context, origin));
     openers.set(context, opener);
     return openBy(opener);
   };
-  /** @param origin of the workstation that it will show; null: it begins in a new process in any case */
+  /** @param origin the workstation's origin; null forces a new process */
   const newPage = async (context: BrowserContext, origin: string | null = null) => {
     const page = await blank(context, origin);
     pages.add(page);
@@ -87,12 +87,12 @@ export async function openBrowserConsoles(url: (number: number) => string): Prom
     async crash(_number, page) {
       crashed.add(page);
       const address = page.url();
-      // It would crash along.
+      // The opener shares the process and would crash too.
       await openers.get(page.context())?.close();
       openers.delete(page.context());
-      // Of what crashes no answer comes.
+      // A crashing page never responds.
       await page.goto('chrome://crash').catch(() => undefined);
-      // Playwright gives a crashed page up for good: its user would load it anew, here another tab takes its place.
+      // Playwright cannot reload a crashed page as a user would, so open a new tab.
       return replace(page, address);
     },
     reopen: (_number, page) => replace(page, page.url()),

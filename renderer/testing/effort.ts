@@ -1,10 +1,10 @@
-/** How much work something is. */
+/** Measures how many interactions a task takes. */
 import type { Page } from 'playwright-core';
 
-/** How often somebody clicked, and in how many fields they typed. */
+/** The number of clicks and of fields edited. */
 export type Effort = Readonly<{ clicks: number; fields: number }>;
 
-/** Counts from now on what a person does at this page, for as long as it is not loaded anew. Call what it returns for the count. */
+/** Counts interactions until the page reloads. Returns a function that reads the counts. */
 export async function countEffort(page: Page): Promise<() => Promise<Effort>> {
   const seen = await page.evaluateHandle(() => {
     const done = { clicks: 0, fields: new Set<EventTarget | null>() };

@@ -1,30 +1,30 @@
-/** What no page of a console may do, whatever window it is in. */
+/** Detects errors, crashes and unexpected requests in UI pages. */
 import type { BrowserContext, ConsoleMessage, Page } from 'playwright-core';
 
 export type Fault = (what: string) => void;
 
 export type Expected = Readonly<{
-  /** Whether a page may ask for that. */
+  /** Whether a page may request this URL. */
   mayAsk: (url: URL) => boolean;
-  /** Loud words on the page's console that tell of nothing wrong. */
+  /** Console errors and warnings to ignore. */
   mayComplain?: RegExp;
-  /** Whether a test crashed that page. */
+  /** Whether the test crashed this page on purpose. */
   mayCrash?: (page: Page) => boolean;
 }>;
 
-/** Tells of every fault of every page, from now on. */
+/** Reports the faults of all current and future pages. */
 export function watchPages(
   context: BrowserContext,
   { mayAsk, mayComplain, mayCrash }: Expected,
   fault: Fault,
 ): void {
-  /** Breaches of the content policy are console errors in Chromium. */
+  /** Chromium reports CSP violations as console errors. */
   const isComplaint = (message: ConsoleMessage) =>
     ['error', 'warning'].includes(message.type()) && mayComplain?.test(message.text()) !== true;
 
   context.on('request', (request) => {
     const url = new URL(request.url());
-    if (url.protocol !== 'data:' && !mayAsk(url)) fault(`asked ${request.url()}`);
+    if (url.protocol !== 'data:' && !mayAsk(url)) fault(`requested ${request.url()}`);
   });
   context.on('response', (response) => {
     if (response.status() >= 400) fault(`${response.status()} for ${response.url()}`);

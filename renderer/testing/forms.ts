@@ -1,4 +1,4 @@
-/** Every form without its page, for tests. */
+/** Form definitions without their components. */
 import type { z } from 'zod';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { filamentDefaults, jobDefaults, printerDefaults, spoolDefaults } from '../forms/defaults.ts';
@@ -8,7 +8,7 @@ import { SCHEMAS } from '../forms/use-schemas.ts';
 import type { Decimal } from '../forms/values.ts';
 import { weighing } from '../forms/weighing.ts';
 
-/** Each form as `CommandForm` uses it: its fields, its schema, and the command that it makes of a body. */
+/** A form as `CommandForm` sees it: its fields, schema and command builder. */
 export type Form = Readonly<{
   fields: readonly string[];
   schema: z.ZodType;
@@ -26,7 +26,7 @@ function form<S extends z.ZodType>(
 const product = ['maker', 'material', 'colour', 'hex'];
 const fieldsOf = (defaults: object) => Object.keys(defaults);
 
-/** Every form by its command, as people use it where that stands before decimals. */
+/** Returns all forms, keyed by command, for a decimal separator. */
 export const formsOf = (decimal: Decimal): Readonly<Record<string, Form>> => {
   const schemas = SCHEMAS[decimal];
   return {

@@ -1,14 +1,14 @@
-/** Getting into a shop by what people click: those who want in, and those who let them. */
+/** UI steps for joining a shop, on both the joiner and the member. */
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { button, dialogOf, fill, goTo, says, submit } from './pages.ts';
 
-/** Waits until the page shows a shop instead of the ways into one. */
+/** Waits until the page shows a shop instead of onboarding. */
 export const isMember = (page: Page) => page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
 
-/** Somebody adds the first printer in that window, and nobody asks who they are. */
+/** Adds the first printer without being prompted for an operator. */
 export async function addFirstPrinter(page: Page): Promise<void> {
-  // The empty list offers it as well.
+  // The empty state has the same button.
   await button(page, 'Add printer').first().click();
   const dialog = dialogOf(page, 'Add printer');
   await dialog.waitFor();
@@ -17,7 +17,7 @@ export async function addFirstPrinter(page: Page): Promise<void> {
   await says(page.getByRole('main'), 'MINI');
 }
 
-/** Makes an invitation at a workstation of the shop, which offers it in three ways. Resolves with its text. */
+/** Creates an invitation, checks that it appears as text, link and QR code, and returns the text. */
 export async function invite(member: Page, label = ''): Promise<string> {
   await goTo(member, 'Shop');
   await button(member, 'Add a workstation').click();
@@ -31,7 +31,6 @@ export async function invite(member: Page, label = ''): Promise<string> {
   return text;
 }
 
-/** What a newcomer was sent. */
 export const invitationField = (newcomer: Page) => newcomer.getByLabel('Invitation', { exact: true });
 
 export async function joinWith(newcomer: Page, invitation: string): Promise<void> {
@@ -39,8 +38,8 @@ export async function joinWith(newcomer: Page, invitation: string): Promise<void
   await button(newcomer, 'Use invitation').click();
 }
 
-/** What a newcomer is told of its attempt. */
+/** The joiner's progress region. */
 export const attemptOf = (newcomer: Page) => newcomer.getByRole('region', { name: 'Joining' });
 
-/** What a workstation of the shop is asked when the newcomer called CNC-PC comes to it. */
+/** The join request from CNC-PC, as shown on a member. */
 export const requestAt = (member: Page) => member.getByRole('region', { name: 'CNC-PC wants to join' });

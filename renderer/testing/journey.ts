@@ -1,4 +1,4 @@
-/** What every journey stands on: a shop of real workstations, consoles to look at it, and a clean record. */
+/** The e2e fixture: a shop of real workstations, a UI driver and a check for page errors. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, inject } from 'vitest';
 import { fillShop } from '../../electron/demo-fill.ts';
@@ -18,14 +18,14 @@ export type Journey<C extends Consoles = Consoles> = Readonly<{
 
 export type JourneyOptions = Pick<ShopOptions, 'called' | 'workstations'> &
   Readonly<{
-    /** What is done to the shop's directories before anybody runs. */
+    /** Prepares the data directories before any workstation starts. */
     prepare?: (shop: ShopProcesses) => Promise<void>;
   }>;
 
 /**
- * Starts a shop with these records before the journeys of a file, and makes sure after each that no page
- * complained, broke the content policy or spoke to anybody but its workstation. Which world it is in is up to
- * the project that runs the file: three workstations looked at with a browser, or three apps.
+ * Starts a shop with these records before a file's tests. After each test, checks that no page logged an
+ * error, violated the CSP or contacted another host. The Vitest project selects a browser or three desktop
+ * apps.
  */
 export function startJourney(
   records: readonly CommandInput[] = [],
@@ -37,7 +37,7 @@ export function startJourney(
   );
 }
 
-/** The same, where only a browser will do. */
+/** Like `setupE2e`, but always uses a browser. */
 export function startBrowserJourney(records: readonly CommandInput[] = []): () => Journey<BrowserConsoles> {
   return walk(records, {}, openInBrowser);
 }
@@ -78,7 +78,9 @@ function walk<C extends Consoles>(
   return here;
 }
 
-/** Closes a console's window for good: a tab is closed; the app, whose window only hides, is ended. Then opens it again. */
+/**
+ * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
+ */
 export async function closeAndOpen({ shop, consoles }: Journey, number: number, page: Page): Promise<Page> {
   if (inject('world') === 'desktop') await shop.restart(number, 'SIGTERM');
   return consoles.reopen(number, page);

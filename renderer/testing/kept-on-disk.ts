@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** Whether the window of the app in that data directory has this text in its `localStorage`, written to the disk. */
+/** Whether the desktop app in `directory` has flushed `text` from `localStorage` to disk. */
 export async function isKeptOnDisk(directory: string, text: string): Promise<boolean> {
   const folder = join(directory, 'desktop', 'Local Storage', 'leveldb');
   const logs = (await readdir(folder)).filter((name) => name.endsWith('.log'));

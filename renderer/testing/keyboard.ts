@@ -1,12 +1,12 @@
-/** Going through a page as somebody without a mouse does. */
+/** Keyboard navigation and focus assertions. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { PATIENCE_MS } from './consoles.ts';
 
-/** More than any page of a journey has to be reached. */
+/** More tab stops than any tested page has. */
 const MOST_STEPS = 60;
 
-/** What has the focus, by its label or text. */
+/** Returns the label or text of the focused element. */
 export function focused(page: Page): Promise<string> {
   return page.evaluate(() => {
     const element = document.activeElement;
@@ -14,28 +14,28 @@ export function focused(page: Page): Promise<string> {
   });
 }
 
-/** Waits until what is so called has the focus: what a dialog gives back, it gives back a moment after it is gone. */
+/** Waits until the named element has the focus. A dialog restores the focus shortly after it closes. */
 export const untilFocused = (page: Page, name: string) =>
   expect.poll(() => focused(page), { timeout: PATIENCE_MS }).toBe(name);
 
-/** Waits until it has the focus. */
+/** Waits until the element has the focus. */
 export const hasFocus = (it: Locator) =>
   expect
     .poll(() => it.evaluate((element) => element === document.activeElement), { timeout: PATIENCE_MS })
     .toBe(true);
 
-/** Goes on from element to element until one of that name has the focus. */
+/** Presses Tab until the element with this label has the focus. */
 export async function tabTo(page: Page, label: string): Promise<void> {
   for (let steps = 0; steps < MOST_STEPS; steps += 1) {
     await page.keyboard.press('Tab');
     if ((await focused(page)) === label) return;
   }
-  throw new Error(`the focus never came to ${label}`);
+  throw new Error(`the focus never reached ${label}`);
 }
 
 /**
- * Presses an arrow in an open menu and waits until another item has the focus. A menu moves it by a timer, which a page
- * that is busy runs after the next key: that key would go to the item of before.
+ * Presses an arrow key in a menu and waits for the focus to move. Menus move it in a timer, so on a busy page
+ * the next key could otherwise go to the previous item.
  */
 export async function pressInMenu(page: Page, arrow: 'ArrowDown' | 'ArrowUp'): Promise<void> {
   const before = await page.evaluateHandle(() => document.activeElement);

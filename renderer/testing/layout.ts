@@ -1,13 +1,10 @@
-/** What is wrong with how a page is laid out. Each is put into the page, and gives a list that is empty where all is well. */
+/** Layout checks. Each runs in the page and returns a list of problems. */
 
-/**
- * What stands out of the window to the right: the page as a whole, and what can be pressed. What is scrolled sideways
- * in a box of its own may be anywhere in it.
- */
+/** Finds horizontal overflow of the page and its controls, ignoring scroll containers. */
 export function overflowing(): readonly string[] {
   const found: string[] = [];
   const { scrollWidth, clientWidth } = document.documentElement;
-  /** In a box that is scrolled, in a line that ends in dots, or for screen readers only. */
+  /** Whether the element is in a scroll container, truncated, or for screen readers only. */
   const isScrolled = (element: Element): boolean => {
     for (let each: Element | null = element; each !== null; each = each.parentElement) {
       const { overflowX, textOverflow, webkitLineClamp } = getComputedStyle(each);
@@ -34,8 +31,8 @@ export function overflowing(): readonly string[] {
 }
 
 /**
- * Lines in which a word of Hebrew letters stands on the other side of its neighbour than in the text. Names must be one
- * word each, or they would rightly turn around in themselves.
+ * Finds lines in which a Hebrew word has swapped places with its neighbour. Names must be single words, since
+ * longer ones are correctly reversed.
  */
 export function turnedAround(): readonly string[] {
   const words = /\p{Script=Hebrew}+|[\p{L}\p{N}]+/gu;
@@ -72,7 +69,7 @@ export function turnedAround(): readonly string[] {
   return [...new Set(found)].slice(0, 12);
 }
 
-/** What a form says at its end and nobody sees, as it is scrolled away or under the form's foot. */
+/** Finds form messages that are scrolled out of view or covered by the footer. */
 export function unseen(): readonly string[] {
   return [...document.querySelectorAll('.form-said p')].flatMap((said) => {
     const { left, bottom } = said.getBoundingClientRect();

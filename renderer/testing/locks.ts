@@ -1,9 +1,9 @@
-/** The locks of a browser, as the pages of one origin share them. */
+/** A fake of the Web Locks shared by the pages of one origin. */
 
 type Waiting = Readonly<{ begin: () => void }>;
-export type PageLocks = Pick<LockManager, 'request'> & Readonly<{ /** The page is gone. */ end: () => void }>;
+export type PageLocks = Pick<LockManager, 'request'> & Readonly<{ /** Simulates the page closing. */ end: () => void }>;
 
-/** @returns what makes the locks of another page of it */
+/** @returns a factory for each page's lock manager */
 export function sharedLocks(): () => PageLocks {
   const held = new Set<string>();
   const queues = new Map<string, Waiting[]>();
@@ -40,7 +40,7 @@ export function sharedLocks(): () => PageLocks {
       return run(name, callback);
     };
     return {
-      // Of the two ways to ask a browser, this is the one that is used.
+      // Only the overload with options is used.
       request: request as LockManager['request'],
       end() {
         for (const name of mine) free(name);

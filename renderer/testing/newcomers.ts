@@ -1,7 +1,6 @@
 /**
- * What somebody sees who has just got PrintRaft, and who lets them in: workstations on loopback, where each looks for
- * nobody, and their consoles. As with startJourney, the project that runs the file says which world it is in:
- * workstations looked at with a browser, or apps.
+ * The onboarding fixture: workstations on loopback without discovery, and their UIs. As with `setupE2e`, the
+ * Vitest project selects a browser or desktop apps.
  */
 import { afterAll, beforeAll, expect, inject, onTestFinished } from 'vitest';
 import type { Page } from 'playwright-core';
@@ -14,22 +13,24 @@ import { openAppConsoles } from './app-consoles.ts';
 import { openBrowserConsoles } from './browser-consoles.ts';
 import type { Consoles } from './consoles.ts';
 
-/** A console, by its number among these, and where its workstation listens for others. */
+/** A page, with its workstation's number and peer address. */
 export type Opened = Page & Readonly<{ number: number; link: string }>;
 
 export type Newcomers = Readonly<{
   consoles: () => Consoles;
-  /** Starts a workstation without a shop for the test under way, and opens its console. */
+  /** Starts an unjoined workstation for the current test and opens its UI. */
   newcomer: () => Promise<Opened>;
-  /** The same, of one that has founded the shop Northside. */
+  /** Starts a workstation that creates the shop Northside, and opens its UI. */
   member: () => Promise<Opened>;
-  /** Closes the console's window for good, and opens it again. The app's only hides: it is ended, and started anew. */
+  /**
+   * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
+   */
   closeAndOpen: (number: number, page: Page) => Promise<Page>;
 }>;
 
 type Workstation = Readonly<{ url: string; args: readonly string[] }> & { process: RunningProcess };
 
-/** For one file of tests. */
+/** Call once per test file. */
 export function startNewcomers(): Newcomers {
   const isDesktop = inject('world') === 'desktop';
   const workstations: Workstation[] = [];
@@ -53,7 +54,7 @@ export function startNewcomers(): Newcomers {
   const started = (process: RunningProcess) =>
     process instanceof RunningApp ? process.ready() : process.said(/ · http:\/\//);
 
-  /** @param heading what its console begins with */
+  /** @param heading the heading of the first screen */
   const opened = async (heading: string, ...flags: readonly string[]): Promise<Opened> => {
     const [http = 0, port = 0] = await freePorts(2);
     const link = `127.0.0.1:${port}`;

@@ -1,4 +1,4 @@
-/** The console's parts by the names of renderer/README.md. */
+/** Locators and actions for the UI, by accessible name. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { PATIENCE_MS } from './consoles.ts';
@@ -14,7 +14,7 @@ export async function goTo(page: Page, screen: ScreenName): Promise<void> {
 const TONGUES = { en: 'English', de: 'Deutsch' } as const;
 export type Tongue = keyof typeof TONGUES;
 
-/** Chooses the language where its user does, and leaves the page at the settings. */
+/** Selects the language in Settings and stays on that screen. */
 export async function speak(page: Page, language: Tongue): Promise<void> {
   await page.evaluate(() => (location.hash = '#/settings'));
   await page.getByRole('radio', { name: TONGUES[language], exact: true }).check();
@@ -30,23 +30,21 @@ export const filamentOf = (page: Page, id: string) =>
 export const spoolOf = (page: Page, id: string) =>
   page.getByRole('row', { name: `Spool ${id}`, exact: true });
 export const jobOf = (page: Page, id: string) => page.getByRole('row', { name: `Job ${id}`, exact: true });
-/** Also while a dialog, which hides all else from screen readers, is open. */
+/** Also matches while an open dialog hides it from screen readers. */
 export const noticeOf = (page: Page) =>
   page.getByRole('region', { name: 'Notice', exact: true, includeHidden: true });
 
-/** What was just done in this window. */
 export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Recent changes/ });
-/** The one that says so. */
+/** The toast that contains `text`. */
 export const toastOf = (page: Page, said: string) =>
   toastsOf(page).getByRole('listitem').filter({ hasText: said });
 
 export const button = (within: Page | Locator, name: string) =>
   within.getByRole('button', { name, exact: true });
 
-/** The open dialog of that title. */
 export const dialogOf = (page: Page, title: string) => page.getByRole('dialog', { name: title, exact: true });
 
-/** Opens a dialog by a button and waits for it. */
+/** Clicks a button and waits for its dialog. */
 export async function openByButton(within: Page | Locator, name: string, title: string): Promise<Locator> {
   await button(within, name).click();
   const dialog = dialogOf('goto' in within ? within : within.page(), title);
@@ -54,7 +52,7 @@ export async function openByButton(within: Page | Locator, name: string, title: 
   return dialog;
 }
 
-/** Opens a dialog by the menu of a record. */
+/** Opens a dialog from a record's menu. */
 export async function openByMenu(card: Locator, id: string, item: string, title: string): Promise<Locator> {
   await button(card, `More actions for ${id}`).click();
   await card.page().getByRole('menuitem', { name: item, exact: true }).click();
@@ -65,11 +63,11 @@ export async function openByMenu(card: Locator, id: string, item: string, title:
 
 export const fieldOf = (dialog: Locator, label: string) => dialog.getByLabel(label, { exact: true });
 
-/** Fills fields by their labels; where a field is a list, the value of the option. */
+/** Fills fields by label. For a select, pass the option's value. */
 export async function fill(dialog: Locator, values: Readonly<Record<string, string>>): Promise<void> {
   for (const [label, value] of Object.entries(values)) {
     const field = fieldOf(dialog, label);
-    // A dialog that is only just opened would look like one that hides it.
+    // In a dialog that is still opening, the field would appear to be collapsed.
     await field.waitFor({ state: 'attached' });
     if (!(await field.isVisible())) await openMore(dialog);
     const isList = await field.evaluate((element) => element.tagName === 'SELECT');
@@ -78,23 +76,22 @@ export async function fill(dialog: Locator, values: Readonly<Record<string, stri
   }
 }
 
-/** Shows the fields that most people leave as they are, if they are not shown yet. */
+/** Expands the optional fields if they are collapsed. */
 async function openMore(dialog: Locator): Promise<void> {
   const closed = dialog.locator('details:not([open]) > summary');
   if ((await closed.count()) > 0) await closed.click();
 }
 
-/** What the fields hold, by their labels. */
+/** Returns field values by label. */
 export async function valuesOf(dialog: Locator, labels: readonly string[]): Promise<Record<string, string>> {
   const values: Record<string, string> = {};
   for (const label of labels) values[label] = await fieldOf(dialog, label).inputValue();
   return values;
 }
 
-/** The button of a form that sends it. */
 export const sendButton = (dialog: Locator) => dialog.locator('button[type=submit]');
 
-/** Counts from now on how often the form is sent, which its button shows. Call what it returns for the count. */
+/** Counts submissions by watching the button's busy state. Returns a function that reads the count. */
 export async function countSending(dialog: Locator): Promise<() => Promise<number>> {
   const seen = await sendButton(dialog).evaluateHandle((element) => {
     const count = { sent: 0 };
@@ -107,7 +104,7 @@ export async function countSending(dialog: Locator): Promise<() => Promise<numbe
   return async () => (await seen.jsonValue()).sent;
 }
 
-/** Sends the form and waits until it was taken. */
+/** Submits the form and waits for it to close. */
 export async function submit(dialog: Locator, name: string): Promise<void> {
   await button(dialog, name).click();
   await gone(dialog);
@@ -117,7 +114,7 @@ export async function gone(locator: Locator): Promise<void> {
   await locator.waitFor({ state: 'detached' });
 }
 
-/** Waits until all of it is somewhere in there, in whatever order it is laid out. */
+/** Waits until the element contains all the texts, in any order. */
 export async function says(within: Locator, ...what: readonly (string | RegExp)[]): Promise<void> {
   let text = '';
   const missing = async () => {
@@ -127,16 +124,16 @@ export async function says(within: Locator, ...what: readonly (string | RegExp)[
   try {
     await expect.poll(missing, { timeout: PATIENCE_MS }).toEqual([]);
   } catch (cause) {
-    throw new Error(`Only this is said: ${text}`, { cause });
+    throw new Error(`Expected text not found in: ${text}`, { cause });
   }
 }
 
-/** Waits until the field is marked as wrong, and its description says why. */
+/** Waits until the field is marked invalid and its description matches. */
 export async function refusedAt(dialog: Locator, label: string, why: string | RegExp): Promise<void> {
   const field = fieldOf(dialog, label);
   const told = () =>
     field.evaluate((element) => {
-      if (element.getAttribute('aria-invalid') !== 'true') return 'not marked as wrong';
+      if (element.getAttribute('aria-invalid') !== 'true') return 'not marked invalid';
       const ids = (element.getAttribute('aria-describedby') ?? '').split(' ');
       return ids.map((id) => document.getElementById(id)?.textContent ?? '').join(' ');
     });

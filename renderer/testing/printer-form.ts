@@ -1,4 +1,4 @@
-/** The form for a new printer, as outages and the like meet it. */
+/** Helpers for submitting the Add printer form during outages. */
 import type { Locator } from 'playwright-core';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 import { until } from '../../electron/testing/until.ts';
@@ -7,10 +7,10 @@ import { fill, openByButton, sendButton } from './pages.ts';
 import { listOf } from './records-of.ts';
 
 export const PRINTER_LABELS = ['Manufacturer', 'Model', 'Note'];
-/** The shop gives the ids, so that a command carried out twice would show as two printers. */
+/** The shop assigns the id, so a command applied twice would create two printers. */
 export const printerFields = (model: string) => ({ Manufacturer: 'Prusa', Model: model, Note: 'New' });
 
-/** A filled form for a new printer, at the workstation of that number. */
+/** Opens and fills the form on the given workstation. */
 export async function fillPrinterForm(
   { consoles }: Journey,
   number: number,
@@ -22,26 +22,26 @@ export async function fillPrinterForm(
   return dialog;
 }
 
-/** How many printers of that model every workstation of the shop has. */
+/** Returns the number of printers of this model on each workstation. */
 export async function countPrinters(shop: ShopProcesses, model: string): Promise<readonly number[]> {
   await shop.untilLed();
   const lists = await Promise.all(shop.numbers.map((number) => listOf(shop, number, 'printers')));
   return lists.map((list) => list.filter((each) => JSON.stringify(each).includes(`"${model}"`)).length);
 }
 
-/** Does what the form says, as its user would, until it was taken. */
+/** Submits the form and retries until it is accepted. */
 export async function sendUntilTaken(dialog: Locator): Promise<void> {
   await sendButton(dialog).click();
   await untilTaken(dialog);
 }
 
-/** A command under way is taken in the end, or the form says that it was not: then it is sent again. */
+/** Waits for a submitted form to be accepted, resubmitting whenever it shows an error. */
 export async function untilTaken(dialog: Locator): Promise<void> {
   const send = sendButton(dialog);
   await until(
-    'the form was taken',
+    'the form is accepted',
     async () => {
-      // One look for both, whether it is there and what it says: it may close between two.
+      // Read presence and text in one call, because the dialog could close between two.
       const [said] = await dialog.getByRole('alert').allInnerTexts();
       if (said === undefined) return true;
       const busy = await send.getAttribute('aria-busy', { timeout: 500 }).catch(() => null);

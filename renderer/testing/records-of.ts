@@ -1,4 +1,4 @@
-/** What a workstation answers over REST, to hold against what its console shows. */
+/** Reads records over REST, for comparison with the UI. */
 import { z } from 'zod';
 import type { ShopProcesses } from '../../electron/testing/shop-processes.ts';
 
@@ -6,7 +6,7 @@ export type ListName = 'printers' | 'filaments' | 'jobs';
 
 const Rows = z.array(z.record(z.string(), z.unknown()));
 
-/** Read so that every write acknowledged before is in it. */
+/** The read includes every previously acknowledged write. */
 export async function listOf(
   shop: ShopProcesses,
   number: number,
@@ -17,7 +17,7 @@ export async function listOf(
   return Rows.parse(await response.json());
 }
 
-/** All records that REST shows, as one string to compare. */
+/** Returns all lists as one string for comparison. */
 export async function recordsOf(shop: ShopProcesses, number: number): Promise<string> {
   const lists = await Promise.all(
     (['printers', 'filaments', 'jobs'] as const).map((list) => listOf(shop, number, list)),

@@ -1,4 +1,4 @@
-/** Records and health for tests that name only what they are about. */
+/** Builders for records and health, so that tests specify only the relevant fields. */
 import type { Health, Member } from '../../shared/contract/health.ts';
 import type { Filament, Job, Print, Printer, Spool } from '../../shared/domain/model.ts';
 import { fresh } from '../../shared/domain/testing/records.ts';
@@ -54,7 +54,7 @@ export function aPrint(fields: Partial<Print> = {}): Print {
   });
 }
 
-/** A table as the replica holds it. */
+/** Builds a replica table. */
 export function table<E extends Readonly<{ id: string }>>(...entities: readonly E[]): ReadonlyMap<string, E> {
   return new Map(entities.map((entity) => [entity.id, entity]));
 }

@@ -1,23 +1,23 @@
-/** Which components of a page React drew, found as its developer tools find it: by the marks on what it committed. */
+/** Detects which components rendered by inspecting committed fibers, as React DevTools does. */
 import type { Page } from 'playwright-core';
 import { z } from 'zod';
 
 /**
- * Has to be in the page before React is: then `redraws` holds, for each component drawn since it was last emptied, the
- * name of the card that it stands in; outside of cards `screen`, and '' in the frame around it. As text, since the page knows nothing of what a compiler
- * would add to a function.
+ * Inject before React loads. For each component that renders, `redraws` gets the label of the enclosing card,
+ * `screen` outside cards, or '' in the shell. This is a string because compiler helpers do not exist in the
+ * page.
  */
 export const COUNT_REDRAWS = `
 globalThis.redraws = [];
 {
-  /* Of React's fibers: functions, what is given a ref, and both kinds of memo. */
+  /* Fiber tags: function component, forwardRef and both kinds of memo. */
   const COMPONENTS = new Set([0, 11, 14, 15]);
   const PERFORMED_WORK = 1;
   const nameOf = ({ type, memoizedProps }, within) =>
     type === 'article' ? memoizedProps['aria-label'] : type === 'main' ? 'screen' : within;
   const look = (fiber, before, within) => {
     if (COMPONENTS.has(fiber.tag) && (fiber.flags & PERFORMED_WORK) !== 0) redraws.push(within);
-    /* The same children: nothing below was looked at. */
+    /* Same children: React skipped this subtree. */
     if (before !== null && fiber.child === before.child) return;
     const inside = nameOf(fiber, within);
     for (let child = fiber.child; child !== null; child = child.sibling) look(child, child.alternate, inside);
@@ -32,9 +32,9 @@ globalThis.redraws = [];
   };
 }`;
 
-/** Where on the screen something was drawn since this was last asked, once for each component. */
+/** Returns the location of each component rendered since the last call. */
 export async function takeRedraws(page: Page): Promise<readonly string[]> {
   const all = z.array(z.string()).parse(await page.evaluate<unknown>('redraws.splice(0)'));
-  // The frame says how the shop is, which changes by itself.
+  // Ignore the shell: it shows the shop's health, which changes by itself.
   return all.filter((where) => where !== '');
 }

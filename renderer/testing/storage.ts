@@ -1,4 +1,4 @@
-/** A `Storage` in memory, as a page has one for its session. */
+/** An in-memory `Storage`. */
 export function memoryStorage(): Storage {
   const kept = new Map<string, string>();
   return {

@@ -1,4 +1,4 @@
-/** A web page that has nothing to do with the shop. */
+/** Serves an unrelated website for cross-origin tests. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

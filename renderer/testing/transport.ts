@@ -1,4 +1,4 @@
-/** A transport whose other end is the test. */
+/** A fake transport controlled by the test. */
 import type { Params, Push, RequestName } from '../../shared/contract/protocol.ts';
 import type { RequestFailure, Transport, TransportListener } from '../net/transport.ts';
 
@@ -13,7 +13,7 @@ export type FakeTransport = Transport &
   Readonly<{
     /** Every request so far. */
     asked: readonly Asked[];
-    /** How often the stream was subscribed. */
+    /** The number of `subscribe` requests. */
     subscriptions: () => number;
     connects: () => void;
     loses: (reason?: 'lost' | 'outdated') => void;

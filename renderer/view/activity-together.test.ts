@@ -7,7 +7,7 @@ const at = (at: number): Activity => ({
   ...{ note: '', undoes: null, changes: [] },
 });
 
-it('a list may end in the middle of what was done with one click, or behind a thing by itself', () => {
+it("detects whether a list may end inside a batch", () => {
   expect(endsTogether([at(9), at(7), at(7)])).toBe(true);
   expect(endsTogether([at(7), at(7), at(5)])).toBe(false);
   expect(endsTogether([at(7)])).toBe(false);

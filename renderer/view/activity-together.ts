@@ -1,16 +1,16 @@
-/** What was done with one click, such as an import of hundreds of rows, as one line instead of hundreds. */
+/** Collapses the activities of one batch, such as a large import, into a single row. */
 import type { Activity } from '../../shared/domain/model.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** So many are as quickly read as opened. */
+/** Batches up to this size are quicker to read than to expand. */
 const FEW = 3;
 
-/** One activity, or those that were done together, in the order of the list. */
+/** A single activity, or a batch in list order. */
 export type ActivityLine =
   | Readonly<{ kind: 'one'; activity: Activity }>
   | Readonly<{ kind: 'together'; activities: readonly Activity[] }>;
 
-/** The lines of a list: activities that one command did stand behind each other, with one moment. */
+/** Groups activities into rows. Those of one command are adjacent and share a timestamp. */
 export function inLines(activities: readonly Activity[]): readonly ActivityLine[] {
   const runs: Activity[][] = [];
   for (const activity of activities) {
@@ -25,13 +25,13 @@ export function inLines(activities: readonly Activity[]): readonly ActivityLine[
   );
 }
 
-/** Whether the oldest of them may be a part only of what was done with one click. */
+/** Whether the oldest activities may belong to a batch that continues on the next page. */
 export function endsTogether(newestFirst: readonly Activity[]): boolean {
   const [last, oldest] = newestFirst.slice(-2);
   return last !== undefined && oldest !== undefined && isSame(last, oldest);
 }
 
-/** Nobody does two things within a millisecond. */
+/** An operator cannot send two commands in the same millisecond. */
 const isSame = (one: Activity, other: Activity) =>
   one.at === other.at && one.operator === other.operator && one.workstation === other.workstation;
 
@@ -52,10 +52,10 @@ const CHANGED = {
   'activity.undo': 'undone',
 } as const;
 
-/** What was done with many things at once: `action` with each; null: not the same with all. */
+/** `action` is null if the batch mixes different actions. */
 export type Many = Readonly<{ action: string | null; count: number }>;
 
-/** To be read after a name: `moved 40 spools at once`. */
+/** Returns a phrase that follows a name: `moved 40 spools at once`. */
 export function manyWords({ t, number }: Words, { action, count }: Many): string {
   if (action !== null && isMaking(action))
     return t(`activity.together.${MADE[action]}`, { number: number(count) });
@@ -63,13 +63,12 @@ export function manyWords({ t, number }: Words, { action, count }: Many): string
   return t(`activity.together.${known}`, { number: number(count), count });
 }
 
-/** What activities that were done together did. */
 export function manyOf(activities: readonly Activity[]): Many {
   const [action = null, ...others] = new Set(activities.map((activity) => activity.action));
   if (others.length > 0 || action === null) return { action: null, count: activities.length };
   if (!isMaking(action)) return { action, count: activities.length };
   const table = MADE[action];
-  // Equal spools are made by one command.
+  // One command can create several identical spools.
   const made = activities.flatMap(({ changes }) =>
     changes.filter((change) => change.table === table && change.before === null),
   );

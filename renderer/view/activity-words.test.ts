@@ -15,7 +15,7 @@ import {
   whoWords,
 } from './activity-words.ts';
 
-/** What the rules themselves file for these commands. */
+/** Returns the activities that the state machine records for these commands. */
 function filed(commands: readonly CommandInput[]): readonly Activity[] {
   const tables = new Tables();
   commands.forEach((command, at) => {
@@ -98,8 +98,8 @@ const EVERYTHING: readonly (readonly [CommandInput, string])[] = [
 const ALL = filed(EVERYTHING.map(([command]) => command));
 const german = createWords({ language: 'de', locale: 'de' });
 
-describe('what was done', () => {
-  it('is told of every kind of command that there is', () => {
+describe("formatActivity", () => {
+  it("describes every command type", () => {
     const words = ALL.map((activity) => activityWords(ENGLISH, activity));
     expect(words).toEqual(EVERYTHING.map(([, said]) => `Ada ${said}`));
     const types = new Set(EVERYTHING.map(([{ type }]) => type as string));
@@ -107,12 +107,12 @@ describe('what was done', () => {
     expect(rest).toEqual(['filament.retire', 'filament.restore', 'printer.retire', 'printer.restore']);
   });
 
-  it('is told of somebody where nobody was picked', () => {
+  it("falls back to Someone if no operator was selected", () => {
     expect(whoWords(ENGLISH, { operator: '', workstation: 'Office' })).toBe('Someone at Office');
     expect(whoWords(ENGLISH, { operator: '', workstation: '' })).toBe('Someone');
   });
 
-  it('is told even where a newer program did it', () => {
+  it("describes unknown actions from a newer version", () => {
     const change = {
       table: 'jobs',
       id: 'J-1',
@@ -131,7 +131,7 @@ describe('what was done', () => {
     ['member.invite', '', 'Ada created an invitation', 'Ada hat Einladung erstellt'],
     ['member.invite', 'Ben', 'Ada created an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
     ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],
-  ])('is told of who belongs to the shop: %s of "%s"', (action, note, english, ofGermans) => {
+  ])("describes the membership action %s with note \"%s\"", (action, note, english, ofGermans) => {
     const entry: Activity = {
       ...{ id: '1', at: 0, operator: 'Ada', workstation: 'Office', action, note, undoes: null, changes: [] },
     };
@@ -139,7 +139,7 @@ describe('what was done', () => {
     expect(activityWords(german, entry)).toBe(ofGermans);
   });
 
-  it('is told to who did it', () => {
+  it("addresses the actor in the second person", () => {
     const weighed = ALL.find(({ action }) => action === 'spool.weigh')!;
     expect(ownDeedWords(ENGLISH, weighed)).toBe('You weighed spool S-1: 412 g → 398 g');
     expect(ownDeedWords(german, weighed)).toBe('Spule S-1 gewogen: 412 g → 398 g');
@@ -147,13 +147,13 @@ describe('what was done', () => {
     expect(ownUndoWords(german, weighed)).toBe('Rückgängig gemacht: „Spule S-1 gewogen: 412 g → 398 g“');
   });
 
-  it('is told of what was taken back by what that was, where it is at hand', () => {
+  it("quotes the undone activity if it is loaded", () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const original = (id: string) => ALL[Number(id) - 1];
     expect(activityWords(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
   });
 
-  it('names by its entry what lies far back in a row of undos', () => {
+  it("uses the entry number deep in a chain of undos", () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
     expect(activityWords(ENGLISH, link('100000'), link)).toMatch(
@@ -161,7 +161,7 @@ describe('what was done', () => {
     );
   });
 
-  it('names the job of a further copy, and priorities and states as screens do', () => {
+  it("names the job of a further copy and uses UI labels for priorities and states", () => {
     const more = filed([
       ...shop,
       { type: 'printer.create', id: 'P-2', maker: 'Prusa', model: 'XL' },
@@ -179,7 +179,7 @@ describe('what was done', () => {
     expect(said[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
   });
 
-  it('tells its printers apart, and is the same sentence', () => {
+  it("splits out printers without changing the sentence", () => {
     for (const activity of ALL)
       for (const words of [ENGLISH, german]) {
         const parts = deedParts(words, activity);
@@ -194,7 +194,7 @@ describe('what was done', () => {
 describe('in German', () => {
   const said = ALL.map((activity) => activityWords(german, activity));
 
-  it('is a sentence of its own for every kind of command', () => {
+  it("translates every command type", () => {
     for (const [n, words] of said.entries()) {
       expect(words).toMatch(/^Ada hat \p{Lu}|^Ada hat \d+ Spulen|^Ada hat a\.gcode/u);
       expect(words).not.toMatch(/undefined|\{\{|activity\.|fields\.|nothing/);
@@ -202,7 +202,7 @@ describe('in German', () => {
     }
   });
 
-  it('reads well behind a name', () => {
+  it("reads naturally after a name", () => {
     expect(said).toEqual(
       expect.arrayContaining([
         'Ada hat Filament F-1 hinzugefügt: Prusament PLA Red',

@@ -1,4 +1,4 @@
-/** What somebody did, as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
+/** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
 import type { Told } from '../../shared/domain/activity.ts';
 import type { Activity } from '../../shared/domain/model.ts';
 import { activity as catalogue } from '../../shared/words/en/activity.ts';
@@ -6,45 +6,45 @@ import type { Words } from '../../shared/words/words.ts';
 import { changesWords, detailed, fieldsWords, gistOf } from './change-words.ts';
 import { valueWords } from './field-words.ts';
 
-/** Finds the activity that another one took back, where it is at hand. */
+/** Looks up an undone activity, if it is loaded. */
 export type Original = (id: string) => Activity | undefined;
 const UNKNOWN: Original = () => undefined;
 
-/** The whole sentence, with who did it. */
+/** Returns the full sentence, including the actor. */
 export function activityWords(words: Words, activity: Activity, original = UNKNOWN): string {
   const [who, deed] = [whoWords(words, activity), deedWords(words, activity, original)];
   return words.t('activity.sentence', { who, deed });
 }
 
-/** Whoever did it, or where: a workstation on which nobody was picked. */
+/** Returns the operator, or names the workstation if none was selected. */
 export function whoWords({ t }: Words, who: Pick<Activity, 'operator' | 'workstation'>): string {
   const { operator, workstation } = who;
   if (operator !== '') return operator;
   return workstation === '' ? t('activity.who.somebody') : t('activity.who.at', { workstation });
 }
 
-/** What was done, told to who did it: `You weighed spool S-0007: …`, where a language says it so. */
+/** Addresses the actor, in languages that do so: `You weighed spool S-0007: …`. */
 export function ownDeedWords(words: Words, activity: Activity): string {
   return words.t('activity.own', { deed: deedWords(words, activity) });
 }
 
-/** The same of what took that activity back: `You took back “weighed spool S-0007: …”`. */
+/** Describes the user's undo of an activity: `You undid “weighed spool S-0007: …”`. */
 export function ownUndoWords(words: Words, original: Activity): string {
   return words.t('activity.ownUndo', { deed: deedWords(words, original) });
 }
 
-/** What was done, as `activity.sentence` says it of somebody. */
+/** Returns the verb phrase for `activity.sentence`. */
 export function deedWords(words: Words, activity: Activity, original = UNKNOWN): string {
   return deed({ words, printer: (id) => id, original }, activity);
 }
 
-/** A part of a sentence: words, or a printer by its id. */
+/** Plain text or a printer reference. */
 export type DeedPart = string | Readonly<{ printer: string }>;
 
-// No text has them in it: Unicode keeps them for a program's own use.
+// Unicode noncharacters, reserved for internal use, so they do not occur in text.
 const [BEGIN, END] = ['\uFDD0', '\uFDD1'];
 
-/** The same with the printers in it apart, so that each can lead to its page. */
+/** Like `formatAction`, but splits out printers so that they can be rendered as links. */
 export function deedParts(words: Words, activity: Activity, original = UNKNOWN): readonly DeedPart[] {
   const marked = deed({ words, printer: (id) => `${BEGIN}${id}${END}`, original }, activity);
   return marked
@@ -53,15 +53,14 @@ export function deedParts(words: Words, activity: Activity, original = UNKNOWN):
     .map((part) => (part.startsWith(BEGIN) ? { printer: part.slice(1, -1) } : part));
 }
 
-/** How it is told: in which words, and how a printer is named. */
 type Telling = Readonly<{
   words: Words;
   printer: (id: string) => string;
   original: Original;
-  /** Within how many others it is quoted. */
+  /** Quotation depth. */
   depth?: number;
 }>;
-/** An undo of an undo is told by what both took back; nobody could read more quotations in one another. */
+/** An undo of an undo quotes both. Deeper nesting would be unreadable. */
 const MAX_DEPTH = 2;
 type Deed = (telling: Telling, activity: Activity) => string;
 
@@ -79,14 +78,14 @@ const idOf = (activity: Activity, table: Told) => find(activity, table)?.id ?? '
 const after = (activity: Activity, table: Told, field: string) => find(activity, table)?.after?.[field];
 const text = (value: unknown) => (typeof value === 'string' ? value : '');
 
-/** The id of what it is about, named as printers are where it is one. */
+/** Returns the record's id, passed through the printer formatter for a printer. */
 const named = ({ printer }: Telling, activity: Activity, table: Told) =>
   table === 'printers' ? printer(idOf(activity, table)) : idOf(activity, table);
 
 const changes = ({ words, printer }: Telling, activity: Activity) =>
   changesWords(words, activity.changes, ({ table, id }) => (table === 'printers' ? printer(id) : id));
 
-/** What only a newer program knows how to tell. */
+/** Fallback for actions from a newer version. */
 const changed: Deed = (telling, activity) =>
   telling.words.t('activity.deeds.changed', { changes: changes(telling, activity) });
 
@@ -164,7 +163,7 @@ const maintained: Deed = (telling, activity) => {
 
 const started: Deed = ({ words, printer }, activity) =>
   words.t('activity.deeds.started', {
-    // Of a job that was being printed already no field of its own changed.
+    // Starting another copy of a running job changes no job field.
     id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
     printer: printer(text(after(activity, 'prints', 'printer'))),
     spool: text(after(activity, 'prints', 'spool')),
@@ -173,14 +172,14 @@ const started: Deed = ({ words, printer }, activity) =>
 const changedSpool: Deed = ({ words: { t }, printer }, activity) => {
   const change = find(activity, 'prints');
   const [was, is] = [text(change?.before?.spool), text(change?.after?.spool)];
-  // The new one was put where the old one was, unless it was there already.
+  // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
   return text(into) === ''
     ? t('activity.deeds.changedSpool', { was, is })
     : t('activity.deeds.changedSpoolOn', { was, is, printer: printer(text(into)) });
 };
 
-/** With what the prints that ended took, together. */
+/** Includes the total filament used by the prints that ended. */
 const ended =
   (how: 'finished' | 'failed' | 'cancelled'): Deed =>
   ({ words, printer }, activity) => {
@@ -207,7 +206,7 @@ const job =
 type MemberDeed = keyof typeof catalogue.deeds.member;
 const isMemberDeed = (name: string): name is MemberDeed => Object.hasOwn(catalogue.deeds.member, name);
 
-/** What was done about who belongs to the shop: then the note says to whom; null: it is about records. */
+/** Formats a membership activity, whose note names its target. Returns null for other activities. */
 function memberWords({ t }: Words, { action, note: name }: Activity): string | null {
   const [kind, deed = ''] = action.split('.');
   if (kind !== 'member') return null;

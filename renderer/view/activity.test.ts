@@ -21,7 +21,7 @@ const all = { search: '', person: '', kind: '', time: '' } as const;
 const find = (list: readonly Activity[], filter: view.ActivityFilter, now = 0) =>
   view.findActivities(ENGLISH, list, filter, now);
 
-it('is found by words, person and kind', () => {
+it("filters by text, operator and kind", () => {
   const weighed = anActivity();
   const edited = anActivity({ id: '2', operator: 'Grace', action: 'printer.edit', changes: [] });
   const nobody = anActivity({ id: '3', operator: '', action: 'activity.undo', undoes: '1' });
@@ -35,7 +35,7 @@ it('is found by words, person and kind', () => {
   expect(view.peopleOf(ENGLISH, list)).toEqual(['Ada', 'Grace']);
 });
 
-it('is found across a name that runs from right to left, and told to other programs as it is', () => {
+it("searches across right-to-left names and exports without bidi isolates", () => {
   const words = createWords({ language: 'en', locale: 'en' });
   const weighed = anActivity({ operator: 'עדה' });
   const wanted = { ...all, search: 'עדה weighed' };
@@ -45,7 +45,7 @@ it('is found across a name that runs from right to left, and told to other progr
   expect(view.activityRow(words, ofHebrew, () => undefined).at(-1)).toBe('weighed spool סליל: 412 g → 398 g');
 });
 
-it('can be taken back once, and again where that was taken back', () => {
+it("allows one undo, and another after that undo is undone", () => {
   const [done, back, forth] = [
     anActivity({ id: '1' }),
     anActivity({ id: '2', action: 'activity.undo', undoes: '1' }),
@@ -59,7 +59,7 @@ it('can be taken back once, and again where that was taken back', () => {
   expect(undoable([anActivity({ action: 'member.remove', changes: [] })])).toEqual([]);
 });
 
-it('stands by days', () => {
+it("groups activities by day", () => {
   const now = new Date(2027, 2, 2, 15).getTime();
   const at = (...parts: [number, number, number, number]) => anActivity({ at: new Date(...parts).getTime() });
   const list = [at(2027, 2, 2, 9), at(2027, 2, 2, 8), at(2027, 2, 1, 23), at(2026, 11, 31, 1)];
@@ -71,7 +71,7 @@ it('stands by days', () => {
   expect(german.map(({ day }) => day)).toEqual(['Heute', 'Montag, 1. März', '31. Dezember 2026']);
 });
 
-it('has sections that stay the same ones while entries are added to them, and overnight', () => {
+it("keeps section keys stable as entries are added and days pass", () => {
   const at = (id: number, day: number, hour: number) =>
     anActivity({ id: String(id), at: new Date(2027, 2, day, hour).getTime() });
   const now = new Date(2027, 2, 2, 15).getTime();
@@ -80,12 +80,12 @@ it('has sections that stay the same ones while entries are added to them, and ov
   const before = [at(3, 2, 9), at(2, 1, 9)];
   expect(keys([at(4, 2, 10), ...before])).toEqual(keys(before));
   expect(keys(before, now + 86_400_000)).toEqual(keys(before));
-  // A clock that was set back over midnight.
+  // The clock was set back across midnight.
   const twice = keys([at(4, 2, 0), at(3, 1, 23), at(2, 2, 0), at(1, 1, 22)]);
   expect(new Set(twice).size).toBe(4);
 });
 
-it('is a table for other programs, with its header', () => {
+it("exports a header and rows", () => {
   expect(view.ACTIVITY_HEADER).toEqual(['number', 'time', 'operator', 'workstation', 'action', 'what']);
   expect(
     view.activityRow(ENGLISH, anActivity({ operator: 'Ada', note: 'a "b", c' }), () => undefined),
@@ -95,7 +95,7 @@ it('is a table for other programs, with its header', () => {
   ]);
 });
 
-it('is found by when it was', () => {
+it("filters by period", () => {
   // A Tuesday.
   const now = new Date(2027, 2, 2, 15).getTime();
   const at = (...parts: [number, number, number, number]) => anActivity({ at: new Date(...parts).getTime() });
@@ -104,7 +104,7 @@ it('is found by when it was', () => {
   expect(find(list, { ...all, time: 'today' }, now)).toEqual([early]);
   expect(find(list, { ...all, time: 'week' }, now)).toEqual([early, monday]);
   expect(find(list, all, now)).toEqual(list);
-  // Nothing older can be of this week, once something before it was read.
+  // Once an entry from before this week is loaded, no older one can match.
   const older = (shown: readonly Activity[], time: view.ActivityFilter['time']) =>
     view.mayHaveOlder(shown, { ...all, time }, now);
   expect([older(list, 'week'), older([early, monday], 'week'), older(list, ''), older([], 'today')]).toEqual([
@@ -112,7 +112,7 @@ it('is found by when it was', () => {
   ]);
 });
 
-it('of one click is one line, however many there are', () => {
+it("collapses a batch of any size into one row", () => {
   const made = (id: number, fields: Partial<Activity> = {}) =>
     anActivity({
       ...{ id: String(id), at: 7, action: 'spool.create' },
@@ -127,11 +127,11 @@ it('of one click is one line, however many there are', () => {
   expect(manyWords(ENGLISH, manyOf(mixed))).toBe('made 41 changes at once');
   expect(manyWords(ENGLISH, { action: 'spool.move', count: 40 })).toBe('moved 40 spools at once');
   expect(manyWords(ENGLISH, { action: 'toString', count: 2 })).toBe('made 2 changes at once');
-  // A few are as quickly read as opened.
+  // Small batches are not collapsed.
   expect(inLines(import40.slice(0, 3))).toHaveLength(3);
 });
 
-it('stands for as long as nothing else was printed there, where it cleared a plate', () => {
+it("offers to undo clearing a plate until the printer prints again", () => {
   const stands = (...since: readonly string[]) => {
     const shop = new Play().do(printer('P1'), spool('S1'), job('A'), job('B'));
     const print = (id: string) =>
@@ -148,7 +148,7 @@ it('stands for as long as nothing else was printed there, where it cleared a pla
   expect([stands(), stands('B')]).toEqual([true, false]);
 });
 
-it('another spool stands for as long as its print runs', () => {
+it("offers to undo a spool change while its print is running", () => {
   const shop = new Play().do(printer('P'), spool('S1'), spool('S2'), job('A'));
   shop.do({ type: 'job.start', id: 'A', printer: 'P', spool: 'S1' });
   shop.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 });

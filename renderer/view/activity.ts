@@ -1,4 +1,4 @@
-/** What the activity screen shows, from the records of the archive. */
+/** Selectors for the activity screen. */
 import { bookedSince } from '../../shared/domain/booked-since.ts';
 import type { Activity, Shop } from '../../shared/domain/model.ts';
 import { isAsLeft, isOfPrints } from '../../shared/domain/rewind.ts';
@@ -9,13 +9,13 @@ import { activityWords, deedWords, type Original } from './activity-words.ts';
 import { startOfDay } from './days.ts';
 import { lastPrintOn } from './printers.ts';
 
-/** What a deed is about, as the names of commands begin; `activity`: what was taken back. */
+/** Command type prefixes. `activity` means undos. */
 export const KINDS = ['job', 'printer', 'spool', 'filament', 'member', 'activity'] as const;
 export type ActivityKind = (typeof KINDS)[number];
 export const TIMES = ['today', 'week'] as const;
 export type ActivityTime = (typeof TIMES)[number];
 
-/** Empty: whichever. */
+/** An empty field matches everything. */
 export type ActivityFilter = Readonly<{
   search: string;
   person: string;
@@ -23,22 +23,25 @@ export type ActivityFilter = Readonly<{
   time: ActivityTime | '';
 }>;
 
-/** When a time began that goes on now, in epoch milliseconds; a week begins on Monday. */
+/** Returns the start of the current period in epoch ms. Weeks start on Monday. */
 export function beginOf(time: ActivityTime | '', now: number): number {
   if (time === '') return 0;
   const day = new Date(startOfDay(now));
-  // Not by milliseconds: a day of a week may have 23 hours.
+  // Use calendar arithmetic, because a day can have 23 hours.
   if (time === 'week') day.setDate(day.getDate() - ((day.getDay() + 6) % 7));
   return day.getTime();
 }
 
-/** Finds those of them that others took back. @param newestFirst without gaps */
+/**
+ * Returns a lookup by activity id.
+ * @param newestFirst must have no gaps
+ */
 export function originalsIn(newestFirst: readonly Activity[]): Original {
   const newest = Number(newestFirst[0]?.id);
   return (id) => newestFirst[newest - Number(id)];
 }
 
-/** Activities that pass the filter; a search is for words of their sentences. */
+/** Filters activities. The search matches their formatted sentences. */
 export function findActivities(
   words: Words,
   activities: readonly Activity[],
@@ -57,22 +60,22 @@ export function findActivities(
   );
 }
 
-/** Kept with the records: somebody who types asks for each of them again at every letter. */
+/** Cached because every keystroke searches every activity. */
 const sought = new WeakMap<Words, WeakMap<Activity, string>>();
 
-/** The small letters of its sentence. */
+/** Returns the activity's sentence in lower case. */
 function soughtIn(words: Words, activity: Activity, original: Original): string {
   const known = sought.get(words) ?? new WeakMap<Activity, string>();
   sought.set(words, known);
   const text =
     known.get(activity) ??
     withoutIsolates(activityWords(words, activity, original)).toLocaleLowerCase(words.locale);
-  // What it took back may be read later.
+  // Do not cache an undo whose original may be loaded later.
   if (activity.undoes === null || original(activity.undoes) !== undefined) known.set(activity, text);
   return text;
 }
 
-/** Whether what is older than these may pass the filter, too. */
+/** Whether older activities could also match the filter. */
 export function mayHaveOlder(
   newestFirst: readonly Activity[],
   { time }: ActivityFilter,
@@ -82,21 +85,21 @@ export function mayHaveOlder(
   return oldest === undefined || oldest.at >= beginOf(time, now);
 }
 
-/** Who did any of it, by name. */
+/** Returns the distinct operators, sorted by name. */
 export function peopleOf({ locale }: Words, activities: readonly Activity[]): readonly string[] {
   const names = new Set(activities.map(({ operator }) => operator));
   names.delete('');
   return [...names].sort((a, b) => a.localeCompare(b, locale));
 }
 
-/** Those among them that were taken back, unless that was taken back as well. */
+/** Returns the ids of undone activities, except those whose undo was itself undone. */
 export function takenBack(newestFirst: readonly Activity[]): ReadonlySet<string> {
   const gone = new Set<string>();
   for (const { id, undoes } of newestFirst) if (undoes !== null && !gone.has(id)) gone.add(undoes);
   return gone;
 }
 
-/** Whether somebody may try to take it back. */
+/** Whether an undo may be attempted. */
 export function canUndo(activity: Activity, gone: ReadonlySet<string>): boolean {
   return isUndoable(activity) && !gone.has(activity.id);
 }
@@ -122,13 +125,13 @@ export function stillStands(activity: Activity, shop: Shop): boolean {
 }
 
 export type Day = Readonly<{
-  /** Of no other section, and the same however many are added to it. */
+  /** Unique, and stable as activities are added. */
   key: string;
   day: string;
   activities: readonly Activity[];
 }>;
 
-/** By days, as this window counts them. A day may come twice, where a clock was set back over midnight. */
+/** Groups by local day. A day can appear twice if a clock was set back across midnight. */
 export function byDays(words: Words, activities: readonly Activity[], now: number): readonly Day[] {
   const dayWords = dayFormat(words, now);
   const days: { key: string; day: string; activities: Activity[] }[] = [];
@@ -140,7 +143,7 @@ export function byDays(words: Words, activities: readonly Activity[], now: numbe
       last.activities.push(activity);
       continue;
     }
-    // Not its words: what is today has another name tomorrow.
+    // Key by date, because the label "Today" changes overnight.
     const date = new Date(activity.at).toDateString();
     const nth = times.get(date) ?? 0;
     times.set(date, nth + 1);
@@ -161,12 +164,12 @@ function dayFormat({ t, locale }: Words, now: number): (at: number) => string {
   };
 }
 
-/** Of a table for other programs. */
+/** The CSV export's header. */
 export const ACTIVITY_HEADER: readonly string[] = [
   ...['number', 'time', 'operator', 'workstation', 'action', 'what'],
 ];
 
-/** A row of it: what was done in words, and the rest as it is kept. */
+/** Returns a CSV row: the raw fields and a formatted description. */
 export function activityRow(words: Words, activity: Activity, original: Original): readonly string[] {
   const { id, at, operator, workstation, action } = activity;
   return [

@@ -5,7 +5,7 @@ import { boardColumns, overBefore } from './board.ts';
 const NOON = new Date(2026, 10, 28, 12).getTime();
 const HOUR = 3_600_000;
 
-it('a board has what waits in its order, what prints, and what was done today, the last first', () => {
+it("lists queued jobs in order, running jobs, and jobs done today newest first", () => {
   const done = (id: string, hoursAgo: number) =>
     aJob({ id, status: 'Done', completedAt: NOON - hoursAgo * HOUR });
   const columns = boardColumns(
@@ -24,7 +24,7 @@ it('a board has what waits in its order, what prints, and what was done today, t
   expect(ids).toEqual([['J-6', 'J-7'], ['J-1'], ['J-4', 'J-5']]);
 });
 
-it('and leaves out what was cancelled, or done before today', () => {
+it("leaves cancelled and older completed jobs off the board", () => {
   const over = (id: string, status: 'Done' | 'Cancelled', hoursAgo: number) =>
     aJob({ id, status, completedAt: NOON - hoursAgo * HOUR });
   const jobs = [

@@ -1,4 +1,4 @@
-/** Jobs in the columns of a board. */
+/** Selectors for the job board. */
 import type { Job } from '../../shared/domain/model.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
 import { startOfDay } from './days.ts';
@@ -9,8 +9,8 @@ export type BoardColumn = (typeof BOARD_COLUMNS)[number];
 const overAt = (job: Job) => job.completedAt ?? 0;
 
 /**
- * What waits, in the order of the queue; what prints, and what was done since midnight, the newest first.
- * @param newestFirst jobs that pass whatever is looked for
+ * Returns queued jobs in queue order, and running jobs and jobs done since midnight newest first.
+ * @param newestFirst the jobs that match the current filter
  */
 export function boardColumns(
   newestFirst: readonly Job[],
@@ -27,6 +27,9 @@ export function boardColumns(
   };
 }
 
-/** Those that are over and have no column there, in their order: cancelled, or done before `midnight` (epoch ms). */
+/**
+ * Returns the closed jobs that have no column, in input order: cancelled, or done before `midnight` (epoch
+ * ms).
+ */
 export const overBefore = (jobs: readonly Job[], midnight: number): readonly Job[] =>
   jobs.filter((job) => job.status === 'Cancelled' || (job.status === 'Done' && overAt(job) < midnight));

@@ -1,9 +1,9 @@
-/** What a record was and has become, in words. */
+/** Formats changes to records. */
 import type { ActivityChange } from '../../shared/domain/activity.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { fieldName, isTold, valueWords } from './field-words.ts';
 
-/** `note: nothing → for Ada`, of the fields that people know. */
+/** Formats the user-visible fields of a change: `note none → for Ada`. */
 export function fieldsWords(words: Words, { table, before, after: now }: ActivityChange): string {
   return Object.keys(now ?? {})
     .filter((field) => isTold(table, field))
@@ -17,7 +17,10 @@ export function fieldsWords(words: Words, { table, before, after: now }: Activit
     .join(', ');
 }
 
-/** Every record that was changed, with how. @param id how a record's id is told */
+/**
+ * Formats each changed record with its fields.
+ * @param id formats a record's id
+ */
 export function changesWords(
   words: Words,
   changes: readonly ActivityChange[],
@@ -34,10 +37,10 @@ export function changesWords(
     .join('; ');
 }
 
-/** What says it all of a job or a print that is again as it was: grams, times and counts go with it. */
+/** The fields that sum up a reverted job or print. Weights, times and counts follow from them. */
 const GIST = { jobs: ['status'], prints: ['outcome', 'spool'] } as const;
 
-/** The changes without what goes with others of them. */
+/** Drops the changes that follow from others. */
 export function gistOf(changes: readonly ActivityChange[]): readonly ActivityChange[] {
   for (const table of ['jobs', 'prints'] as const) {
     const gist = changes.flatMap((change) => {
@@ -53,6 +56,6 @@ export function gistOf(changes: readonly ActivityChange[]): readonly ActivityCha
   return changes;
 }
 
-/** What was done with what is to be said of it, if anything is. */
+/** Appends `detail` unless it is empty. */
 export const detailed = ({ t }: Words, deed: string, detail: string): string =>
   detail === '' ? deed : t('activity.detailed', { deed, detail });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { duringDays, startOfDay } from './days.ts';
 
-it('days are whole ones, where the browser is', () => {
+it("covers whole days in the local time zone", () => {
   expect(duringDays('2026-11-28', '2026-11-28')).toEqual({
     from: new Date(2026, 10, 28).getTime(),
     to: new Date(2026, 10, 29).getTime(),
@@ -9,12 +9,12 @@ it('days are whole ones, where the browser is', () => {
   expect(duringDays('2026-12-31', '2026-12-31').to).toBe(new Date(2027, 0, 1).getTime());
 });
 
-it('a day that is not said, or not whole yet, is any day', () => {
+it("treats an empty or incomplete date as unbounded", () => {
   expect(duringDays('', '')).toEqual({ from: null, to: null });
   expect(duringDays('2026-11', 'x-y-z')).toEqual({ from: null, to: null });
   expect(duringDays('0002-01-01', '').from).toBeLessThan(duringDays('1000-01-01', '').from ?? 0);
 });
 
-it('a day begins at midnight', () => {
+it("starts a day at midnight", () => {
   expect(startOfDay(new Date(2026, 10, 28, 23, 59).getTime())).toBe(new Date(2026, 10, 28).getTime());
 });

@@ -1,7 +1,10 @@
-/** Days as people choose them. */
+/** Local calendar day helpers. */
 import type { During } from '../../shared/domain/job-search.ts';
 
-/** From the beginning of the first day to the end of the last. @param from `2026-11-28` where the browser is; empty: any */
+/**
+ * Returns the range from the start of `from` to the end of `to`. Both are local dates such as `2026-11-28`;
+ * empty means unbounded.
+ */
 export function duringDays(from: string, to: string): During {
   return { from: dayBegins(from, 0), to: dayBegins(to, 1) };
 }
@@ -10,12 +13,12 @@ function dayBegins(day: string, later: number): number | null {
   const [year, month, date] = day.split('-').map(Number);
   if (year === undefined || month === undefined || date === undefined) return null;
   const begin = new Date(year, month - 1, date + later);
-  // The years 0 to 99 are others to `Date`; while somebody types a year it is one of those.
+  // The `Date` constructor maps years 0 to 99 to the 1900s, and such years occur while typing.
   begin.setFullYear(year, month - 1, date + later);
   return Number.isNaN(begin.getTime()) ? null : begin.getTime();
 }
 
-/** Midnight before that moment. */
+/** Returns the preceding local midnight. */
 export function startOfDay(at: number): number {
   return new Date(at).setHours(0, 0, 0, 0);
 }

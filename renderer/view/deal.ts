@@ -1,6 +1,6 @@
 /**
- * What each printer could print next, dealt out in the order of the queue: each job to as many printers as copies of it
- * wait, where it fits best. So free printers side by side do not all ask for the same job, nor for the same spool.
+ * Suggests each printer's next job. In queue order, each job goes to its best-fitting printers, one per
+ * waiting copy, so idle printers do not all suggest the same job or spool.
  */
 import type { Misfit } from '../../shared/domain/fit.ts';
 import type { Job } from '../../shared/domain/model.ts';
@@ -9,10 +9,13 @@ import type { Place, Waiting } from '../../shared/domain/suggest.ts';
 
 export type Deal = Readonly<{ to: Waiting; place: Place }>;
 
-/** What does not keep a job from being next. When a printer comes back from maintenance, nobody knows. */
+/** Obstacles that clear soon. Maintenance is excluded because it has no known end. */
 const SOON: ReadonlySet<Misfit['code']> = new Set(['busy', 'plate']);
 
-/** @param queue in its order @returns by printer; none for those for which too few jobs wait */
+/**
+ * @param queue in queue order
+ * @returns assignments by printer, omitting printers without a job
+ */
 export function deal(jobs: ReadonlyMap<string, Job>, queue: Iterable<Waiting>): ReadonlyMap<string, Deal> {
   const deals = new Deals();
   for (const each of queue) {
@@ -38,7 +41,7 @@ class Deals {
     if (left > 0 && only !== undefined && others.length === 0) this.#makeRoom({ to, place: only });
   }
 
-  /** Who has the only printer that would do goes to another one, if that is as good. */
+  /** Frees a job's only suitable printer if the job assigned to it has an equally good alternative. */
   #makeRoom(wanted: Deal): void {
     const holder = this.byPrinter.get(wanted.place.printer);
     if (holder === undefined) return;
@@ -61,9 +64,9 @@ class Deals {
     return obstacles.every(({ code }) => SOON.has(code));
   }
 
-  #put(deal: Deal): void {
-    this.byPrinter.set(deal.place.printer, deal);
-    this.#spools.add(deal.place.spool);
+  #put(assignment: Deal): void {
+    this.byPrinter.set(assignment.place.printer, assignment);
+    this.#spools.add(assignment.place.spool);
   }
 
   #take({ place }: Deal): void {

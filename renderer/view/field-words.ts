@@ -1,11 +1,11 @@
-/** The fields of records, and what they hold, as people read them in a list of what was done. */
+/** Formats field names and values for the activity log. */
 import type { Told } from '../../shared/domain/activity.ts';
 import { fields as catalogue } from '../../shared/words/en/fields.ts';
 import { forms } from '../../shared/words/en/forms.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { priorityWords } from './job-words.ts';
 
-/** Where a record stands among others, and what follows from the rest: of no interest to whoever reads. */
+/** Ordering and derived fields, which are of no interest to users. */
 const UNTOLD: Readonly<Record<Told, ReadonlySet<string>>> = {
   filaments: new Set(['id', 'createdAt']),
   spools: new Set(['id', 'createdAt']),
@@ -29,7 +29,7 @@ export function fieldName({ t }: Words, field: string): string {
   return hasLabel(field) ? t(`forms.fields.${field}`) : field;
 }
 
-/** `402 g`, `0.4, 0.6 mm`, `yes`; `nothing` where nothing was said. */
+/** Formats a value, such as `402 g`, `0.4, 0.6 mm` or `yes`. An empty value is `none`. */
 export function valueWords(words: Words, field: string, value: unknown): string {
   const { t } = words;
   if (value === null || value === undefined || value === '') return t('fields.nothing');
@@ -41,7 +41,7 @@ export function valueWords(words: Words, field: string, value: unknown): string 
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
 }
 
-/** What these hold is no text of anybody's. */
+/** These fields hold enum values rather than user text. */
 const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome']);
 
 function listWords({ t, number }: Words, field: string, values: readonly unknown[]): string {

@@ -18,12 +18,12 @@ import { createWords, ENGLISH } from '../../shared/words/words.ts';
 const german = createWords({ language: 'de', locale: 'de' });
 
 describe('a spool', () => {
-  it('has free what nobody has reserved, and falls short where a weighing found less', () => {
+  it("has its unreserved weight free, which is negative if over-reserved", () => {
     expect(freeMg(aSpool({ remainingMg: 500, reservedMg: 200 }))).toBe(300);
     expect(freeMg(aSpool({ remainingMg: 100, reservedMg: 200 }))).toBe(-100);
   });
 
-  it('is in a slot, on a shelf, or somewhere', () => {
+  it("is located in a slot, on a shelf or nowhere", () => {
     expect(placeWords(ENGLISH, aSpool())).toBe('');
     expect(placeWords(ENGLISH, aSpool({ location: 'Shelf B2' }))).toBe('Shelf B2');
     expect(placeWords(ENGLISH, aSpool({ printer: 'MK4S-1', slot: 1 }))).toBe('In MK4S-1');
@@ -31,7 +31,7 @@ describe('a spool', () => {
     expect(placeWords(german, aSpool({ printer: 'XL-1', slot: 3 }))).toBe('In XL-1, Platz 3');
   });
 
-  it('is marked by what matters most', () => {
+  it("gets its most severe warning", () => {
     const spool = (remainingMg: number, reservedMg = 0) =>
       aSpool({ totalMg: 1_000, remainingMg, reservedMg });
     expect(markOf(spool(100))).toBeNull();
@@ -42,7 +42,7 @@ describe('a spool', () => {
   });
 });
 
-describe('the shelf', () => {
+describe("the filament list", () => {
   const black = aFilament({ id: 'F-1' });
   const red = aFilament({ id: 'F-2', maker: 'eSun', material: 'ABS', colour: 'Fire Red' });
   const old = aFilament({ id: 'F-3', maker: 'eSun', material: 'ABS', colour: 'Beige', retired: true });
@@ -58,11 +58,11 @@ describe('the shelf', () => {
       (group) => [group.filament.id, ...group.spools.map(({ id }) => id)] as const,
     );
 
-  it('stands by material and name, what is out of use at the end', () => {
+  it("sorts by material and name, with retired filament last", () => {
     expect(filamentsInOrder(filaments).map(({ id }) => id)).toEqual(['F-2', 'F-1', 'F-3']);
   });
 
-  it('has each spool under its filament, counted as people count', () => {
+  it("groups spools by filament in natural order", () => {
     expect(
       spoolsOf(spools, 'F-1')
         .map(({ id }) => id)
@@ -71,12 +71,12 @@ describe('the shelf', () => {
     expect(spoolsOf(spools, 'F-9')).toEqual([]);
   });
 
-  it('hides what is out of use until it is asked for', () => {
+  it("hides retired records by default", () => {
     expect(shown('')).toEqual([['F-2'], ['F-1', 'S-9', 'S-10']]);
     expect(shown('', true).flat()).toEqual(expect.arrayContaining(['F-3', 'S-1', 'S-2']));
   });
 
-  it('is searched by product, which shows all its spools, or by spool, which shows that one', () => {
+  it("shows all spools of a matching product, or only the matching spools", () => {
     expect(shown('galaxy')).toEqual([['F-1', 'S-9', 'S-10']]);
     expect(shown(' f-2 ')).toEqual([['F-2']]);
     expect(shown('s-10')).toEqual([['F-1', 'S-10']]);
@@ -85,7 +85,7 @@ describe('the shelf', () => {
     expect(shown('nothing like it')).toEqual([]);
   });
 
-  it('is counted without what is out of use', () => {
+  it("excludes retired spools from the totals", () => {
     const counted = stock([
       aSpool({ remainingMg: 400_000, reservedMg: 100_000 }),
       aSpool({ remainingMg: 50_000 }),
@@ -101,7 +101,7 @@ describe('the shelf', () => {
   });
 });
 
-describe('what jobs may ask for', () => {
+describe("material and colour options", () => {
   const filaments = table(
     aFilament({ id: 'F-1', material: 'PLA', colour: 'Red' }),
     aFilament({ id: 'F-2', material: 'PLA', colour: 'red', maker: 'eSun' }),
@@ -110,14 +110,14 @@ describe('what jobs may ask for', () => {
     aFilament({ id: 'F-5', material: 'ABS', colour: 'Grey', retired: true }),
   );
 
-  it('is what the shop has, each once', () => {
+  it("lists each active value once", () => {
     expect(materialsOf(filaments)).toEqual(['PETG', 'PLA']);
     expect(coloursOf(filaments, 'PLA').map((colour) => colour.toLowerCase())).toEqual(['black', 'red']);
     expect(coloursOf(filaments, 'ABS')).toEqual([]);
   });
 });
 
-it('is to be bought again what is free of it falls below what was said, the scarcest first', () => {
+it("lists filament below its reorder level, scarcest first", () => {
   const filaments = table(
     aFilament({ id: 'F-1', reorderBelowMg: 500_000 }),
     aFilament({ id: 'F-2', reorderBelowMg: 500_000, colour: 'Red' }),

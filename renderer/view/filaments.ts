@@ -1,19 +1,19 @@
-/** What the filament screen shows, from the tables. */
+/** Selectors for filament and spools. */
 import { productName } from '../../shared/contract/words.ts';
 import type { Filament, Shop, Spool } from '../../shared/domain/model.ts';
 import { type FilamentStock, isLow, isToBuy, stockOf } from '../../shared/domain/stock.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { byId, groupBy, perObject } from './memo.ts';
 
-/** `short`: weighed under what is promised to its jobs. */
+/** `short`: less remains than jobs have reserved. */
 export type SpoolMark = 'short' | 'empty' | 'low' | null;
 
-/** Milligrams on the spool that no job has reserved; negative where it falls short. */
+/** Returns the unreserved milligrams; negative if the spool is over-reserved. */
 export function freeMg(spool: Spool): number {
   return spool.remainingMg - spool.reservedMg;
 }
 
-/** `In XL-1, slot 3`, or the shelf; empty where nobody said. */
+/** Returns `In XL-1, slot 3` or the storage location, which may be empty. */
 export function placeWords(
   { t, number }: Words,
   { printer, slot, location }: Pick<Spool, 'printer' | 'slot' | 'location'>,
@@ -52,7 +52,7 @@ export function spoolsOf(spools: Shop['spools'], filament: string): readonly Spo
   return spoolsByFilament(spools).get(filament) ?? none;
 }
 
-/** The materials of what the shop has, each once. */
+/** The distinct materials of active filament. */
 export const materialsOf = perObject((filaments: Shop['filaments']): readonly string[] => [
   ...new Set(
     filamentsInOrder(filaments)
@@ -61,7 +61,7 @@ export const materialsOf = perObject((filaments: Shop['filaments']): readonly st
   ),
 ]);
 
-/** The colours that there are of a material, each once whatever its letter case. */
+/** Returns the distinct colours of a material, ignoring case. */
 export function coloursOf(filaments: Shop['filaments'], material: string): readonly string[] {
   const colours = new Map<string, string>();
   for (const filament of filamentsInOrder(filaments)) {
@@ -72,7 +72,7 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
   return [...colours.values()].sort((a, b) => a.localeCompare(b));
 }
 
-/** What is to be bought again, the scarcest first. */
+/** Returns the filament to reorder, scarcest first. */
 export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'demands'>): readonly FilamentStock[] {
   const part = ({ freeMg, filament: { reorderBelowMg } }: FilamentStock) => freeMg / (reorderBelowMg ?? 1);
   return stockOf(tables)
@@ -84,8 +84,8 @@ export type FilamentFilter = Readonly<{ search: string; retired: boolean }>;
 export type FilamentGroup = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
 
 /**
- * Filament with its spools. A search keeps a filament with all its spools where the filament is meant,
- * else only those spools that are.
+ * Groups spools by filament. A search keeps all spools of a matching filament, and otherwise only the
+ * matching spools.
  */
 export function filamentGroups(
   tables: Pick<Shop, 'filaments' | 'spools'>,
@@ -106,7 +106,7 @@ export function filamentGroups(
 
 export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; little: number }>;
 
-/** What the spools in use hold together; `little` counts those with a mark. */
+/** Totals of the active spools. `little` counts those with a warning. */
 export const stock = perObject((spools: Shop['spools'] | readonly Spool[]): Stock => {
   const inUse = [...spools.values()].filter((spool) => !spool.retired);
   const sum = (of: (spool: Spool) => number) => inUse.reduce((total, spool) => total + of(spool), 0);
@@ -118,7 +118,6 @@ export const stock = perObject((spools: Shop['spools'] | readonly Spool[]): Stoc
   };
 });
 
-/** Whether any of them is out of use. */
 export const anyRetired = perObject((table: Shop['filaments'] | Shop['spools']): boolean =>
   [...table.values()].some(({ retired }) => retired),
 );

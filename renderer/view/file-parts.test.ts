@@ -7,6 +7,6 @@ it.each([
   ['gehaeusedeckelhinten.gcode', ['gehaeusedeckelhinten', '.gcode']],
   ['lid (copy 3).gcode', ['lid ', '(copy ', '3).gcode']],
   ['lid', ['lid']],
-])('%s breaks where it reads well', (file, parts) => {
+])("splits %s at natural break points", (file, parts) => {
   expect(fileParts(file)).toEqual(parts);
 });

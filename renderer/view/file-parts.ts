@@ -1,6 +1,6 @@
 /**
- * A file's name in the parts between which a line may break. Its extension is one only where the name can break nowhere
- * else, or it would stand alone on a line.
+ * Splits a file name at line-break opportunities. It breaks before the extension only as a last resort, to
+ * avoid leaving that alone on a line.
  */
 export function fileParts(file: string): readonly string[] {
   const parts = file.split(/(?<=[_\-/\\\s])/);

@@ -4,7 +4,7 @@ import { notLookedWords, notSavedWords } from './file-words.ts';
 
 const german = createWords({ language: 'de', locale: 'de' });
 
-it('why a file could not be looked at is a sentence', () => {
+it("formats preview errors", () => {
   const large = { code: 'tooLarge', bytes: 5 * 1024 * 1024 + 512 * 1024 } as const;
   expect(notLookedWords(ENGLISH, large)).toMatch(/^The file is 5\.5 MB, and the limit is 4 MB/);
   expect(notLookedWords(german, large)).toMatch(/^Die Datei hat 5,5 MB\. Höchstens 4 MB/);
@@ -17,7 +17,7 @@ it('why a file could not be looked at is a sentence', () => {
   );
 });
 
-it('and why records were not kept as one', () => {
+it("formats export errors", () => {
   expect(notSavedWords(ENGLISH, { code: 'answered', status: 503 })).toMatch(/^Not exported: .*503/);
   expect(notSavedWords(german, { code: 'unreached' })).toMatch(/^Nicht exportiert: /);
   expect(notSavedWords(ENGLISH, { code: 'tooMany' })).toMatch(/too many entries/);

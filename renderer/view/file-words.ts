@@ -1,4 +1,4 @@
-/** Why a file could not be looked at, or records not be kept as one, in words. Pure. */
+/** Formats import preview and export errors. */
 import { MAX_FILE_BYTES } from '../../shared/contract/limits.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { NotLooked, NotSaved } from '../store/files.ts';

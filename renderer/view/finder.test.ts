@@ -26,13 +26,13 @@ const tables = {
 const ids = (...[kind, text, most = 9]: [Parameters<typeof findRecords>[1], string, number?]) =>
   findRecords(tables, kind, text, most).found.map(({ id }) => id);
 
-describe('records are found', () => {
-  it('by their id, the whole one first, then what begins so, then what mentions it', () => {
+describe("findRecords", () => {
+  it("ranks an exact id above a prefix, and a prefix above a mention", () => {
     expect(ids('printer', 'mk4s-1')).toEqual(['MK4S-1', 'MK4S-10', 'XL-1']);
     expect(findRecords(tables, 'printer', 'mk4s-1', 9).rank).toBe(0);
   });
 
-  it('by every word, in any of what they are called', () => {
+  it("requires every term, in any field", () => {
     expect(ids('printer', 'door prusa')).toEqual(['MK4S-10']);
     expect(ids('spool', 'galaxy')).toEqual(['S-1']);
     expect(ids('spool', 'damp black')).toEqual(['S-1']);
@@ -40,19 +40,19 @@ describe('records are found', () => {
     expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(LOOSE);
   });
 
-  it('as long as they are in use, and jobs as long as they are open', () => {
+  it("excludes retired records and closed jobs", () => {
     expect(ids('printer', 'mk2')).toEqual([]);
     expect(ids('job', 'bracket')).toEqual(['J-1']);
     expect(ids('job', 'ada')).toEqual(['J-1']);
   });
 
-  it('as many as are asked for', () => {
+  it("respects the limit", () => {
     expect(ids('printer', 'prusa', 2)).toEqual(['MK4S-1', 'MK4S-10']);
     expect(ids('printer', '', 2)).toEqual(['MK4S-1', 'MK4S-10']);
   });
 });
 
-it('a large shop is searched through at every key within a few milliseconds', () => {
+it("searches a large shop within a frame per keystroke", () => {
   const many = <E>(count: number, make: (id: string) => E) =>
     new Map(Array.from({ length: count }, (_, n) => [`R-${n}`, make(`R-${n}`)]));
   const large = {
@@ -66,6 +66,6 @@ it('a large shop is searched through at every key within a few milliseconds', ()
   search('warm');
   const began = performance.now();
   for (const text of ['r', 'r-', 'r-4', 'r-49', 'r-499', 'nothing at all']) search(text);
-  // Six keys; a frame is 16 ms. The machine may be busy.
+  // Six keystrokes at 16 ms each, which leaves room for a busy machine.
   expect(performance.now() - began).toBeLessThan(6 * 16);
 });

@@ -1,4 +1,4 @@
-/** Finds records by id, name or note, wherever they are: for the palette, at every key. */
+/** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/model.ts';
 import { productName } from '../../shared/contract/words.ts';
 import { byId, perObject } from './memo.ts';
@@ -7,15 +7,15 @@ export type FoundKind = 'printer' | 'job' | 'spool' | 'filament';
 export type Found = Readonly<{
   kind: FoundKind;
   id: string;
-  /** What it is, beside its id. */
+  /** The description shown next to the id. */
   about: string;
 }>;
 
 type Findable = Found & Readonly<{ lowerId: string; text: string }>;
 
-/** How well something fits: by its whole id, by how that begins, by a part of it, by anything else. */
+/** Best first: exact id, id prefix, id substring, any other field. */
 const RANKS = 4;
-/** From this rank on it is something else that was meant, as likely as not. */
+/** Matches of this rank or worse are often accidental. */
 export const LOOSE = 2;
 
 const findable = (kind: FoundKind, id: string, about: string, more: readonly string[]): Findable => ({
@@ -71,8 +71,8 @@ function allOf(tables: Tables, kind: FoundKind): readonly Findable[] {
 }
 
 /**
- * Those of one kind that have every word of the text, the best first; with an empty text the oldest ones.
- * @returns `most` of them at most; `rank`: of the best, `RANKS` for none
+ * Returns up to `limit` records of one kind that contain every term, best first, or the oldest for an empty
+ * query. `rank` is that of the best match, or `RANKS` if there is none.
  */
 export function findRecords(
   tables: Tables,
@@ -88,14 +88,14 @@ export function findRecords(
   for (const each of all) {
     const rank = rankOf(each, wanted, words);
     const place = rank === null ? undefined : ranks[rank];
-    // Of what fits less well no more is kept than could be shown.
+    // Keep no more per rank than can be shown.
     if (place !== undefined && place.length < most) place.push(each);
   }
   const best = ranks.findIndex((those) => those.length > 0);
   return { found: ranks.flatMap(inOrder).slice(0, most), rank: best === -1 ? RANKS : best };
 }
 
-/** All of a large table in order would take longer than a frame, whenever one record of it has changed. */
+/** Sorts only the results: re-sorting a large table after every change would take more than a frame. */
 const inOrder = (those: readonly Found[]) => [...those].sort(byId);
 
 function rankOf({ lowerId, text }: Findable, wanted: string, words: readonly string[]): number | null {

@@ -1,9 +1,9 @@
-/** How old what the screen shows may be. */
+/** Works out how stale the displayed state may be. */
 import type { Replica } from '../store/replica.ts';
 
 /**
- * Until when (epoch ms) what is shown is known to be all there is; null while it is followed as it
- * changes. To be asked when connection or health have changed, at `now`; `before` is its last answer.
+ * Returns the last time (epoch ms) at which the state was known to be current, or null while it is live. Call
+ * when the connection or health changes, passing the previous result as `before`.
  */
 export function freshUntil(
   before: number | null,

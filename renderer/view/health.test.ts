@@ -10,14 +10,14 @@ const sentenceOf = (fields: Partial<Health>) => healthWords(ENGLISH, aHealth(fie
 const waitingFor = (count: number, ...names: string[]) =>
   sentenceOf({ mode: 'readingOnly', waitingFor: { count, names } });
 
-describe('the words for a shop', () => {
-  it('that is well say how many workstations may fail', () => {
+describe("formatHealth", () => {
+  it("says how many workstations may fail in a healthy shop", () => {
     expect(sentenceOf({ mayFail: 1 })).toBe('The shop keeps running if any one workstation goes offline.');
     expect(sentenceOf({ mayFail: 2 })).toBe('The shop keeps running if any two workstations go offline.');
     expect(sentenceOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 workstations go offline.');
   });
 
-  it('with nothing to spare name who has to be on, and who is missing', () => {
+  it("names the required and missing workstations in a degraded shop", () => {
     const members = [
       aMember({ self: true }),
       aMember({ id: '2', name: 'Workshop' }),
@@ -32,7 +32,7 @@ describe('the words for a shop', () => {
     );
   });
 
-  it('that takes no changes begin with it, and name those who are waited for', () => {
+  it("starts with Read-only and names the workstations needed for a quorum", () => {
     expect(waitingFor(1, 'Workshop')).toBe('Read-only: waiting for Workshop.');
     expect(waitingFor(1, 'Workshop', 'Laser-PC')).toBe('Read-only: waiting for Workshop or Laser-PC.');
     expect(waitingFor(2, 'A', 'B')).toBe('Read-only: waiting for A and B.');
@@ -41,7 +41,7 @@ describe('the words for a shop', () => {
     expect(sentenceOf({ mode: 'readingOnly' })).toMatch(/^Read-only: .*reconnecting/);
   });
 
-  it('whose workstations contradict each other say so, and who would decide it', () => {
+  it("reports divergence and the workstation that could resolve it", () => {
     const members = [
       aMember({ self: true }),
       aMember({ id: '2' }),
@@ -56,7 +56,7 @@ describe('the words for a shop', () => {
     );
   });
 
-  it('whose workstation does not answer this page say so, whatever was heard last', () => {
+  it("reports a connection problem regardless of the last health", () => {
     for (const mode of Mode.options) {
       expect(healthWords(ENGLISH, aHealth({ mode }), 'lost').sentence).toMatch(
         /^Read-only: .*is not responding/,
@@ -67,13 +67,13 @@ describe('the words for a shop', () => {
     }
   });
 
-  it('of which nothing is heard yet promise nothing', () => {
+  it("shows Connecting until the first health report", () => {
     expect(healthWords(ENGLISH, null, 'connected').short).toBe('Connecting');
     expect(healthWords(ENGLISH, null, 'connecting')).toMatchObject({ tone: 'idle', urgent: false });
   });
 });
 
-describe('of whatever is heard, the words', () => {
+describe("health messages", () => {
   const member = fc.record({
     id: fc.uuid(),
     name: fc.constantFrom('Office', 'Workshop', 'Laser-PC', 'Store'),
@@ -98,7 +98,7 @@ describe('of whatever is heard, the words', () => {
     .map(({ members, ...rest }) => aHealth({ ...rest, members: members.map(aMember) }));
   const connection = fc.constantFrom('connecting', 'connected', 'lost', 'outdated');
 
-  it('are sentences in plain words, never Raft’s', () => {
+  it("are full sentences without Raft jargon", () => {
     fc.assert(
       fc.property(heard, connection, (health, state) => {
         const { short, sentence } = healthWords(ENGLISH, health, state);
@@ -110,7 +110,7 @@ describe('of whatever is heard, the words', () => {
     );
   });
 
-  it('under its short ones do not say those again', () => {
+  it("do not repeat the label in the detail text", () => {
     const under = (words: Words, fields: Partial<Health>) =>
       sentenceUnder(healthWords(words, aHealth(fields), 'connected'));
     const waiting: Partial<Health> = {
@@ -125,7 +125,7 @@ describe('of whatever is heard, the words', () => {
     );
   });
 
-  it('say “Reading only” on every screen exactly when nothing can be changed here', () => {
+  it("say Read-only exactly when no changes can be made", () => {
     fc.assert(
       fc.property(heard, connection, (health, state) => {
         const { sentence, urgent } = healthWords(ENGLISH, health, state);
@@ -140,36 +140,36 @@ describe('of whatever is heard, the words', () => {
   });
 });
 
-describe('where a workstation is', () => {
+describe("getMemberAddress", () => {
   const http = { host: '127.0.0.1', port: 5100 };
 
   it.each([
     [
-      'on the LAN, its address there',
+      'shows the LAN address of a peer',
       false,
       { host: '10.0.0.7', port: 7100 },
       { text: '10.0.0.7:7100', href: null },
     ],
     [
-      'this one on the LAN, its address there',
+      'shows its own LAN address',
       true,
       { host: '10.0.0.7', port: 7100 },
       { text: '10.0.0.7:7100', href: null },
     ],
     [
-      'on this computer, its console',
+      'links to the web UI of a local peer',
       false,
       { host: '127.0.0.1', port: 7101 },
       { text: '127.0.0.1:5100', href: 'http://127.0.0.1:5100/' },
     ],
     [
-      'this very one, no link',
+      'does not link to itself',
       true,
       { host: '127.0.0.1', port: 7101 },
       { text: '127.0.0.1:5100', href: null },
     ],
   ])('%s', (_, self, link, place) => expect(placeOf({ self, http, link })).toEqual(place));
 
-  it('is not told where nobody knows', () =>
+  it("returns null if no address is known", () =>
     expect(placeOf({ self: false, http: null, link: null })).toBeNull());
 });

@@ -1,4 +1,4 @@
-/** How the shop is, as this page can tell: the shop's own words, unless the page hears nothing of it. */
+/** Formats the shop's health. A connection problem takes precedence over the last report. */
 import { formatAddress } from '../../shared/contract/address.ts';
 import type { Health, Member } from '../../shared/contract/health.ts';
 import { shopWords } from '../../shared/contract/health-words.ts';
@@ -22,7 +22,7 @@ export function healthWords(words: Words, health: Health | null, connection: Con
   return shopWords(words, health);
 }
 
-/** The sentence as it stands under the short words, which it does not say again. */
+/** Returns the sentence without its leading label, for display below that label. */
 export function sentenceUnder({ short, sentence }: Pick<HealthWords, 'short' | 'sentence'>): string {
   const again = `${short}: `;
   if (!sentence.startsWith(again)) return sentence;
@@ -33,15 +33,15 @@ export function sentenceUnder({ short, sentence }: Pick<HealthWords, 'short' | '
 const isLoopback = (host: string) => host === 'localhost' || host === '::1' || host.startsWith('127.');
 
 /**
- * Where a workstation is: on the LAN where others ask for it, or on this very computer, where its console can be opened
- * beside this one. Null: nobody knows yet.
+ * Returns a member's LAN address or, if it runs on this computer, its web UI address with a link. Returns
+ * null if neither is known.
  */
 export function placeOf({
   self,
   http,
   link,
 }: Pick<Member, 'self' | 'http' | 'link'>): Readonly<{ text: string; href: string | null }> | null {
-  // Its console answers on its own loopback, which is not this computer's.
+  // A remote member's web UI listens on its own loopback, so it cannot be linked.
   if (link !== null && !isLoopback(link.host)) return { text: formatAddress(link), href: null };
   if (http === null) return null;
   const text = formatAddress(http);

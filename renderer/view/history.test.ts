@@ -4,7 +4,7 @@ import { WHENEVER } from '../../shared/domain/job-search.ts';
 import { isSearch, knownCounts, reachesOlder } from './history.ts';
 import { JOB_FILTERS } from './jobs.ts';
 
-it('there are older jobs once more are over than screens keep, and only such as are over', () => {
+it("expects archived jobs only for closed statuses, once the recent limit is reached", () => {
   expect(JOB_FILTERS.filter((filter) => reachesOlder(RECENT_JOBS, filter))).toEqual([
     'All',
     'Done',
@@ -13,14 +13,14 @@ it('there are older jobs once more are over than screens keep, and only such as 
   expect(JOB_FILTERS.filter((filter) => reachesOlder(RECENT_JOBS - 1, filter))).toEqual([]);
 });
 
-it('how many are over is not known once there are older ones', () => {
+it("reports closed counts as unknown once jobs may be archived", () => {
   const few = { All: 9, Queued: 2, Running: 1, Done: 5, Cancelled: 1 };
   expect(knownCounts(few)).toEqual(few);
   const many = { ...few, All: RECENT_JOBS + 3, Cancelled: RECENT_JOBS - 5 };
   expect(knownCounts(many)).toEqual({ All: null, Queued: 2, Running: 1, Done: null, Cancelled: null });
 });
 
-it('something is looked for by words, or by a day', () => {
+it("treats text or a date bound as a search", () => {
   expect(isSearch('  ', WHENEVER)).toBe(false);
   expect(isSearch(' x', WHENEVER)).toBe(true);
   expect(isSearch('', { from: 1, to: null })).toBe(true);

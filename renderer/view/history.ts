@@ -1,17 +1,17 @@
-/** When jobs that are long over are looked for. */
+/** Decides when the job archive needs to be searched. */
 import { RECENT_JOBS } from '../../shared/domain/filing.ts';
 import { type During, wantedIn } from '../../shared/domain/job-search.ts';
 import type { JobFilter } from './jobs.ts';
 
 /**
- * Whether there may be older jobs that pass than those that screens have.
- * @param over how many of those are over: before there are that many, nothing has gone into the archive
+ * Whether the archive may hold jobs that match the filter.
+ * @param closedCount closed jobs in the replica; nothing is archived below `RECENT_JOBS`
  */
 export function reachesOlder(over: number, filter: JobFilter): boolean {
   return over >= RECENT_JOBS && filter !== 'Queued' && filter !== 'Running';
 }
 
-/** The counts of what screens have, as far as that is all there is: null for the others. */
+/** Replaces a count with null if the archive may hold more such jobs. */
 export function knownCounts(
   counts: Readonly<Record<JobFilter, number>>,
 ): Readonly<Record<JobFilter, number | null>> {
@@ -26,7 +26,7 @@ export function knownCounts(
   };
 }
 
-/** Whether anything is looked for. */
+/** Whether search text or a date bound is set. */
 export function isSearch(search: string, { from, to }: During): boolean {
   return wantedIn(search) !== '' || from !== null || to !== null;
 }

@@ -10,22 +10,22 @@ const planned = (fields: Partial<Planned> = {}, counts: Partial<Planned['counts'
   ...fields,
 });
 
-describe('one sentence says', () => {
-  it('what would be done', () => {
+describe("import summary", () => {
+  it("describes the planned changes", () => {
     const words = planWords(ENGLISH, planned({}, { creates: 2, changes: 1, same: 1 }));
     expect(words).toBe('2 printers will be added, 1 printer will be updated, 1 printer is unchanged.');
   });
-  it('that there is nothing to do', () => {
+  it("says when there is nothing to import", () => {
     expect(planWords(ENGLISH, planned({ commands: [] }, { same: 3 }))).toMatch(
       /Already up to date: 3 printers/,
     );
     expect(planWords(ENGLISH, planned({ commands: [] }))).toBe('The file contains nothing to import.');
   });
-  it('what is wrong with the file as a whole', () => {
+  it("reports a file-level error", () => {
     const errors = [{ message: 'The file is empty.' }];
     expect(planWords(ENGLISH, planned({ kind: null, errors }, { errors: 1 }))).toBe('The file is empty.');
   });
-  it('why it was not done', () => {
+  it("explains a failed import", () => {
     const held = { code: 'held', params: { job: 'J1' } } as const;
     const refusal = { code: 'inBatch', params: { at: 2, refusal: held } } as const;
     expect(notBroughtIn(ENGLISH, { kind: 'refused', refusal })).toMatch(
@@ -33,17 +33,17 @@ describe('one sentence says', () => {
     );
     expect(notBroughtIn(ENGLISH, { kind: 'unavailable' })).toMatch(/^Nothing was imported: .* Try again/);
   });
-  it('that nothing is done, as something is wrong', () => {
+  it("counts validation errors", () => {
     expect(planWords(ENGLISH, planned({}, { errors: 1 }))).toMatch(/^1 error found/);
     expect(planWords(ENGLISH, planned({}, { errors: 12 }))).toMatch(/^12 errors found/);
   });
-  it('what was done', () => {
+  it("describes a completed import", () => {
     const words = doneWords(ENGLISH, planned({ kind: 'spoolman' }, { creates: 1, changes: 2 }));
     expect(words).toBe('Imported: 1 record added, 2 records updated.');
   });
 });
 
-it('a place in a file is told as people count', () => {
+it("formats positions in a file", () => {
   expect(placeWords(ENGLISH, { line: 3, column: 'Hex' })).toBe('Line 3, Hex');
   expect(placeWords(ENGLISH, { line: 3, column: '17' })).toBe('Line 3, character 17');
   expect(placeWords(ENGLISH, { line: 3, column: null })).toBe('Line 3');
@@ -51,7 +51,7 @@ it('a place in a file is told as people count', () => {
   expect(placeWords(ENGLISH, {})).toBe('');
 });
 
-it('each record is told with its name, or with what changes about it, in the order of the file', () => {
+it("lists each record with its name or changed fields, in file order", () => {
   const rows = rowsOf(
     ENGLISH,
     planned({
@@ -77,7 +77,7 @@ it('each record is told with its name, or with what changes about it, in the ord
 
 describe('in German', () => {
   const german = createWords({ language: 'de', locale: 'de' });
-  it('what would be done has its verbs by how many there are', () => {
+  it("matches verbs to their counts", () => {
     expect(planWords(german, planned({}, { creates: 2, changes: 1, same: 1 }))).toBe(
       '2 Drucker werden hinzugefügt, 1 Drucker wird geändert, 1 Drucker bleibt unverändert.',
     );
@@ -85,7 +85,7 @@ describe('in German', () => {
       'Importiert: 40 Spulen hinzugefügt.',
     );
   });
-  it('what is wrong is said by its code, and without one in the words that came', () => {
+  it("translates an issue by code and falls back to its message", () => {
     const why = { code: 'noNumber', params: { cell: 'viele' } } as const;
     expect(noteWords(german, { line: 2, message: '“viele” is not a number', why })).toBe(
       '„viele“ ist keine Zahl',

@@ -1,4 +1,4 @@
-/** What bringing a file in would do, in words. Pure. */
+/** Formats import plans and results. */
 import { flawWords } from '../../shared/contract/file-flaws.ts';
 import { type FileNote, type FilePlace, isSheet, type Planned } from '../../shared/contract/files.ts';
 import { sentence } from '../../shared/contract/words.ts';
@@ -16,18 +16,17 @@ export function placeWords({ t }: Words, { line, column, path }: FilePlace): str
     : t('imports.place.column', { line, column });
 }
 
-/** What is told of a place; in the workstation's English where it has no code. */
+/** Translates an issue, falling back to the workstation's English message if it has no code. */
 export const noteWords = (words: Words, { message, why }: FileNote): string =>
   why === undefined ? message : flawWords(words, why);
 
-/** What is wrong with the file as a whole, where that is all. */
+/** Returns the file-level error if it is the only error. */
 export function wholeOf(words: Words, { errors }: Planned): string | null {
   const [only, ...others] = errors;
   if (only === undefined || others.length > 0 || placeWords(words, only) !== '') return null;
   return noteWords(words, only);
 }
 
-/** What became of an import that was not done. */
 export function notBroughtIn(
   words: Words,
   outcome: Exclude<Outcome, { kind: 'accepted' | 'unknown' }>,
@@ -51,7 +50,7 @@ function counted({ t }: Words, { kind }: Planned, count: number): string {
   return t(`imports.counted.${what}`, { count });
 }
 
-/** One sentence of all that would be done, or why nothing would. */
+/** Summarises the plan, or why nothing would be imported. */
 export function planWords(words: Words, planned: Planned): string {
   const { t } = words;
   const { counts, commands } = planned;
@@ -70,13 +69,13 @@ export function planWords(words: Words, planned: Planned): string {
   return withRest(words, planned, t('imports.would.sentence', { parts: parts.join(', ') }));
 }
 
-/** Behind a sentence: what of the file comes later, or not at all. */
+/** Appends the numbers of deferred and skipped records. */
 function withRest({ t }: Words, { left, leftOut }: Planned, said: string): string {
   const later = left === undefined ? '' : t('imports.left', { count: left });
   return joined(said, later, leftOut === undefined ? '' : t('imports.leftOut', { count: leftOut }));
 }
 
-/** The same once it is done. */
+/** Summarises a completed import. */
 export function doneWords(words: Words, planned: Planned): string {
   const { t } = words;
   const part = (what: 'added' | 'changed', count: number) =>
@@ -87,10 +86,10 @@ export function doneWords(words: Words, planned: Planned): string {
 
 export type RowWords = Readonly<{ where: string; id: string; isNew: boolean; words: string }>;
 
-/** Each record that would be made or changed, in the order of the file. */
+/** Returns a row for each record to be created or updated, in file order. */
 export function rowsOf(words: Words, { creates, changes, commands }: Planned): readonly RowWords[] {
   const about = new Map<string, SingleInput[]>();
-  /** Those that are to get an id by themselves, in the order of the rows that they come from. */
+  /** Create commands without an explicit id, in row order. */
   const unnamed: SingleInput[] = [];
   for (const command of commands) {
     const id = 'id' in command ? command.id : undefined;
@@ -114,10 +113,10 @@ export function rowsOf(words: Words, { creates, changes, commands }: Planned): r
   return rows.sort((one, other) => one.line - other.line);
 }
 
-/** Of how many rows a command makes the records: equal spools are one. */
+/** The number of rows a command covers. Identical spools share one command. */
 const countOf = (command: SingleInput) => (command.type === 'spool.create' ? (command.count ?? 1) : 1);
 
-/** What else happens to a record beside being edited. */
+/** Message keys for changes other than edits. */
 const DEEDS = {
   'spool.weigh': 'left',
   'spool.move': 'place',
@@ -148,7 +147,7 @@ function wordsOf(words: Words, commands: readonly SingleInput[], isNew: boolean)
 const joined = (...parts: readonly (string | null | undefined)[]) =>
   parts.filter((part) => part !== undefined && part !== null && part !== '').join(' ');
 
-/** What people call a record that is to be made, with what they would notice a mistake by. */
+/** Describes a new record in enough detail to spot a mistake. */
 function nameOf({ t, number, grams }: Words, command: SingleInput): string {
   switch (command.type) {
     case 'printer.create': {

@@ -2,19 +2,19 @@ import { expect, it } from 'vitest';
 import { copiesWords, prioritiesFor, priorityWords, weightWords } from './job-words.ts';
 import { createWords, ENGLISH } from '../../shared/words/words.ts';
 
-it('copies are counted where there are several, and what failed where something did', () => {
+it("shows copies only if there are several, and failures only if there are any", () => {
   expect(copiesWords(ENGLISH, { copies: 1, done: 0, failed: 0 })).toBe('');
   expect(copiesWords(ENGLISH, { copies: 5, done: 2, failed: 0 })).toBe('2 of 5');
   expect(copiesWords(ENGLISH, { copies: 5, done: 2, failed: 1 })).toBe('2 of 5, 1 failed');
   expect(copiesWords(ENGLISH, { copies: 1, done: 0, failed: 2 })).toBe('2 failed');
 });
 
-it('grams are those of one copy', () => {
+it("shows the weight per copy", () => {
   expect(weightWords(ENGLISH, { copies: 1, weightMg: 12_500 })).toBe('12.5 g');
   expect(weightWords(ENGLISH, { copies: 3, weightMg: 12_500 })).toBe('3 × 12.5 g');
 });
 
-it('priorities have words, and others their number', () => {
+it("names the standard priorities and numbers the others", () => {
   expect([2, 1, 0, -1, 7].map((each) => priorityWords(ENGLISH, each))).toEqual([
     'Urgent',
     'High',
@@ -26,7 +26,7 @@ it('priorities have words, and others their number', () => {
   expect(prioritiesFor(-4)).toEqual([2, 1, 0, -1, -4]);
 });
 
-it('is told in the language of the window', () => {
+it("formats in the current language", () => {
   const german = createWords({ language: 'de', locale: 'de' });
   expect(copiesWords(german, { copies: 5, done: 2, failed: 1 })).toBe('2 von 5, 1 fehlgeschlagen');
   expect(weightWords(german, { copies: 3, weightMg: 12_500 })).toBe('3 × 12,5 g');

@@ -1,8 +1,8 @@
-/** A job's order in a few words each. */
+/** Short labels for a job's copies, weight and priority. */
 import type { Job } from '../../shared/domain/model.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** `2 of 5`, with what failed of it; empty for a single copy that never failed. */
+/** Returns `2 of 5` plus any failures; empty for a single copy that never failed. */
 export function copiesWords(
   { t, number }: Words,
   { copies, done, failed }: Pick<Job, 'copies' | 'done' | 'failed'>,
@@ -12,7 +12,7 @@ export function copiesWords(
   return copies > 1 ? t('jobs.copiesAndFailed', said) : t('jobs.failed', said);
 }
 
-/** What one copy takes, and how many there are. */
+/** Returns the weight per copy, with the number of copies. */
 export function weightWords(
   { t, number, grams }: Words,
   { copies, weightMg }: Pick<Job, 'copies' | 'weightMg'>,
@@ -28,7 +28,7 @@ const PRIORITIES = [
   [-1, 'low'],
 ] as const;
 
-/** `Urgent`, or `Priority 7` for one that has no word. */
+/** Returns a name such as `Urgent`, or `Priority 7` for an unnamed level. */
 export function priorityWords({ t }: Words, priority: number): string {
   const known = PRIORITIES.find(([each]) => each === priority);
   return known === undefined
@@ -36,7 +36,7 @@ export function priorityWords({ t }: Words, priority: number): string {
     : t(`jobs.priority.${known[1]}`);
 }
 
-/** The priorities that are offered, the highest first, with that of the job where it is another one. */
+/** Returns the standard priorities plus the job's own, highest first. */
 export function prioritiesFor(priority: number): readonly number[] {
   const offered: readonly number[] = PRIORITIES.map(([each]) => each);
   return offered.includes(priority) ? offered : [...offered, priority].sort((a, b) => b - a);

@@ -29,8 +29,8 @@ const someJobs = fc
   )
   .map((jobs) => table(...jobs.map((job) => aJob(job))));
 
-describe('the list of jobs', () => {
-  it('has the newest first, and of one moment the one numbered last', () => {
+describe("findJobs", () => {
+  it("sorts newest first and breaks ties by descending id", () => {
     const jobs = table(
       aJob({ id: 'J-9', createdAt: 5 }),
       aJob({ id: 'J-10', createdAt: 5 }),
@@ -39,7 +39,7 @@ describe('the list of jobs', () => {
     expect(findJobs(jobs, 'All', '').map(({ id }) => id)).toEqual(['J-1', 'J-10', 'J-9']);
   });
 
-  it('is searched by everything that a job is known by, whatever the case', () => {
+  it("searches all identifying fields, ignoring case", () => {
     const job = aJob({
       id: 'J-7',
       file: 'Bracket.gcode',
@@ -66,7 +66,7 @@ describe('the list of jobs', () => {
     expect(findJobs(jobs, 'All', 'nothing like it')).toEqual([]);
   });
 
-  it('is narrowed to when jobs were over, which those that are open are not', () => {
+  it("filters by completion time, which excludes open jobs", () => {
     const over = (id: string, completedAt: number) => aJob({ id, status: 'Done', completedAt });
     const jobs = table(over('J-1', 10), over('J-2', 20), over('J-3', 30), aJob({ id: 'J-4' }));
     const ids = (from: number | null, to: number | null) =>
@@ -76,7 +76,7 @@ describe('the list of jobs', () => {
     expect(ids(null, 20)).toEqual(['J-1']);
   });
 
-  it('counts for each filter exactly the jobs that it lets through', () => {
+  it("agrees with jobCounts for every filter", () => {
     fc.assert(
       fc.property(someJobs, (jobs) => {
         for (const filter of JOB_FILTERS) {
@@ -86,7 +86,7 @@ describe('the list of jobs', () => {
     );
   });
 
-  it('by state shows each job once: what needs hands first, the queue from its head', () => {
+  it("groups each job once by status, running first and queued jobs in order", () => {
     fc.assert(
       fc.property(someJobs, (jobs) => {
         const found = findJobs(jobs, 'All', '');
@@ -107,14 +107,14 @@ describe('the list of jobs', () => {
           const sorted = status === 'Queued' ? inQueueOrder : (a: Job, b: Job) => b.createdAt - a.createdAt;
           expect(shown).toEqual([...shown].sort(sorted));
         }
-        // What was handed in belongs to everybody.
+        // The input is shared and must not be mutated.
         expect(found).toEqual(before);
       }),
     );
   });
 });
 
-it('of an archive the newer version of a job counts', () => {
+it("keeps the newer version of a job that was archived twice", () => {
   const [newer, older] = [aJob({ note: 'newer', status: 'Done' }), aJob({ note: 'older', status: 'Done' })];
   expect(passing([newer, older, aJob({ id: 'J-2' })], 'Done', '')).toEqual([newer]);
 });
@@ -123,7 +123,7 @@ it('a job is open until it is done or cancelled', () => {
   expect(JOB_STATUSES.filter(isOpen)).toEqual(['Queued', 'Running']);
 });
 
-describe('where a job for any printer is printed', () => {
+describe("formatJobPrinters for a job without a printer", () => {
   const printers = table(aPrinter({ id: 'XL-1', print: 'P-2' }), aPrinter({ id: 'MK-1' }));
   const prints = table(
     aPrint({ id: 'P-1', printer: 'MK-1', outcome: 'failed', endedAt: 5 }),
@@ -131,18 +131,18 @@ describe('where a job for any printer is printed', () => {
   );
   const where = (job: Partial<Job>) => printerWords({ printers, prints }, aJob({ printer: null, ...job }));
 
-  it('is told by what prints it now, and once it is over by what printed it last', () => {
+  it("names the current printer, or the last one for a closed job", () => {
     expect(where({ status: 'Running', running: 1, print: 'P-2' })).toBe('XL-1');
     expect(where({ status: 'Cancelled', print: 'P-1' })).toBe('MK-1');
   });
 
-  it('is open while it waits, and not known of what is long over', () => {
+  it("is empty while queued or once the print is archived", () => {
     expect(where({ status: 'Queued', print: 'P-1' })).toBe('');
     expect(where({ status: 'Done', print: 'P-0' })).toBe('');
   });
 });
 
-it('a printer has as many jobs waiting for it as name it and have copies left', () => {
+it("counts the jobs with waiting copies that name each printer", () => {
   const jobs = table(
     aJob({ id: 'J-1', printer: 'XL-1', copies: 3, running: 1, status: 'Running' }),
     aJob({ id: 'J-2', printer: 'XL-1', copies: 1, running: 1, status: 'Running' }),
@@ -153,7 +153,7 @@ it('a printer has as many jobs waiting for it as name it and have copies left', 
   expect([...waitingFor(jobs)]).toEqual([['XL-1', 2]]);
 });
 
-it('a job is shown with the spools that it is printed from, whichever it names', () => {
+it("lists the spools a job is printing from, not the one it names", () => {
   const printers = table(aPrinter({ id: 'A', print: 'P-1' }), aPrinter({ id: 'B', print: 'P-2' }));
   const prints = table(
     aPrint({ id: 'P-1', job: 'J-1', printer: 'A', spool: 'S-2' }),

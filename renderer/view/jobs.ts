@@ -1,4 +1,4 @@
-/** What the jobs' screen shows, from the tables. */
+/** Selectors for the jobs screen. */
 import { JOB_STATUSES } from '../../shared/domain/model.ts';
 import type { Job, JobStatus, Print, Shop } from '../../shared/domain/model.ts';
 import {
@@ -22,7 +22,7 @@ const newestFirst = perObject((jobs: Shop['jobs']): readonly Job[] =>
   [...jobs.values()].sort((a, b) => b.createdAt - a.createdAt || byId(b, a)),
 );
 
-/** How many jobs with copies that wait name each printer. */
+/** For each printer, the number of jobs that name it and have waiting copies. */
 export const waitingFor = perObject((jobs: Shop['jobs']): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>();
   for (const job of jobs.values()) {
@@ -33,7 +33,7 @@ export const waitingFor = perObject((jobs: Shop['jobs']): ReadonlyMap<string, nu
   return counts;
 });
 
-/** How many jobs each filter lets through, of those that the screens have. */
+/** The number of jobs in the replica that match each filter. */
 export const jobCounts = perObject((jobs: Shop['jobs']): Readonly<Record<JobFilter, number>> => {
   const counts: Record<JobFilter, number> = { All: jobs.size, Queued: 0, Running: 0, Done: 0, Cancelled: 0 };
   for (const { status } of jobs.values()) counts[status] += 1;
@@ -43,9 +43,9 @@ export const jobCounts = perObject((jobs: Shop['jobs']): Readonly<Record<JobFilt
 const NOTHING_AROUND: Around = { prints: new Map(), spools: new Map(), filaments: new Map() };
 
 /**
- * Jobs that pass the filter and mention `search` in what identifies them; the newest first.
- * @param during when they have to have been over, if that is asked
- * @param around says more of them (`mentions`)
+ * Returns the jobs that match the filter and search text, newest first.
+ * @param during the range of completion times
+ * @param related records whose text is also searched
  */
 export function findJobs(
   jobs: Shop['jobs'],
@@ -57,7 +57,7 @@ export function findJobs(
   return passing(newestFirst(jobs), filter, search, during, around);
 }
 
-/** Those of them that do, in their order; of one that is there in two versions the first. */
+/** Filters jobs in order, keeping only the first matching version of each. */
 export function passing(
   jobs: readonly Job[],
   filter: JobFilter,
@@ -76,19 +76,19 @@ export function passing(
   });
 }
 
-/** The prints that say where a job is printed; of one that is over the last one, where screens still have it. */
+/** Returns an open job's running prints, or a closed job's last print if the replica still has it. */
 export function tellingPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly Print[] {
   if (isOpen(job.status)) return runningPrints(shop, job);
   const last = shop.prints.get(job.print ?? '');
   return last === undefined ? [] : [last];
 }
 
-/** The spools that its prints take from, or took from last: another one may have been put in than the job names. */
+/** Returns the spools in use or last used, which may differ from the one the job names. */
 export const spoolsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly string[] => [
   ...new Set(tellingPrints(shop, job).map(({ spool }) => spool)),
 ];
 
-/** The printer that a job names, or those that print it, or that printed it last; empty where none is known. */
+/** Returns the job's named, current or last printers; empty if unknown. */
 export function printerWords(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
   if (job.printer !== null) return job.printer;
   return tellingPrints(shop, job)
@@ -96,17 +96,17 @@ export function printerWords(shop: Pick<Shop, 'printers' | 'prints'>, job: Job):
     .join(', ');
 }
 
-/** A job that can still be cancelled. */
+/** Whether the job can still be cancelled. */
 export function isOpen(status: JobStatus): boolean {
   return status === 'Queued' || status === 'Running';
 }
 
 export type JobSection = Readonly<{ status: JobStatus; jobs: readonly Job[] }>;
 
-/** What needs hands comes first. */
+/** Jobs that need attention come first. */
 const SECTIONS = ['Running', 'Queued', 'Done', 'Cancelled'] as const satisfies readonly JobStatus[];
 
-/** Jobs by state, without empty states. What waits stands in the order of the queue. */
+/** Groups jobs by status, omitting empty groups. Queued jobs are in queue order. */
 export function jobSections(newestFirst: readonly Job[]): readonly JobSection[] {
   return SECTIONS.flatMap((status) => {
     const jobs = newestFirst.filter((job) => job.status === status);

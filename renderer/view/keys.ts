@@ -1,41 +1,40 @@
-/** Which action a key means. Pure: what was pressed before is handed in, and what it leads to comes out. */
+/** Maps key presses to actions. The caller keeps the state of a partial sequence. */
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { Chord, PageAction, PageActionId } from '../../shared/contract/actions.ts';
 
-/** What of a keyboard event counts. */
+/** The relevant fields of a keyboard event. */
 export type Pressed = Readonly<{
   key: string;
   ctrlKey: boolean;
   metaKey: boolean;
   altKey: boolean;
   shiftKey: boolean;
-  /** Any clock's milliseconds. */
+  /** A timestamp in ms, from any clock. */
   at: number;
 }>;
 
-/** Where it was pressed. */
 export type Around = Readonly<{
   isMac: boolean;
-  /** The page is the app's: no browser has uses of its own for these chords. */
+  /** True in the desktop app, where no browser shortcuts conflict. */
   inApp: boolean;
   singleKeys: boolean;
   /** The focus is in a field. */
   typing: boolean;
-  /** A dialog or a menu is open; `palette`: that one. */
+  /** The open overlay. `dialog` includes menus. */
   over: 'nothing' | 'palette' | 'dialog';
 }>;
 
-/** The single keys so far of an action that has several. */
+/** The keys typed so far of a multi-key shortcut. */
 export type Begun = Readonly<{ keys: string; at: number }> | null;
 
-/** A second key counts for so long. */
+/** Maximum delay between the keys of a sequence. */
 const TOGETHER_MS = 1_500;
 
 const NOTHING = { action: null, begun: null } as const;
 
 /**
- * @param begun what the key before led to
- * @returns the action that this key means, or what it begins; whoever gets neither has not been addressed
+ * @param pending the partial sequence returned for the previous key
+ * @returns the matched action or a partial sequence; both are null if the key is unhandled
  */
 export function keyed(
   pressed: Pressed,
@@ -47,7 +46,7 @@ export function keyed(
   if (isMac ? metaKey && !ctrlKey : ctrlKey && !metaKey) {
     const found = altKey ? undefined : PAGE_ACTIONS.find((action) => isChord(action, pressed, inApp));
     if (found === undefined) return NOTHING;
-    // The palette is what leads on from anywhere but another dialog.
+    // The palette works everywhere except over another dialog.
     const mayNow = found.id === 'palette' ? over !== 'dialog' : over === 'nothing' && !typing;
     return { action: mayNow ? found.id : null, begun: null };
   }
@@ -69,7 +68,7 @@ function isChord({ chord, chordInApp }: PageAction, { key, shiftKey }: Pressed, 
 
 const keyOf = (chord: Chord) => chord.slice('CmdOrCtrl+'.length);
 
-/** What to press, key by key: `[['Ctrl', 'K']]`, `[['G'], ['P']]`. Null where the page has no key for it. */
+/** Returns the key caps for an action's sequence (empty if it has none) and chord (null if unavailable). */
 export function capsOf(
   { keys, chord, chordInApp }: PageAction,
   { isMac, inApp }: Pick<Around, 'isMac' | 'inApp'>,

@@ -1,7 +1,7 @@
 import { LANGUAGE_CHOICES } from '../../shared/words/language.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** The languages to choose from. Each is called by itself, so that it is found by whoever reads no other. */
+/** Each language is labelled in itself, so that users who read no other can find it. */
 export const languageOptions = ({ t }: Pick<Words, 't'>) =>
   LANGUAGE_CHOICES.map((value) => ({
     value,

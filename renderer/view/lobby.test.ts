@@ -7,7 +7,7 @@ const named = (...names: readonly string[]) => ({
   workstations: names.map((name, n) => ({ name, address: { host: `10.0.0.${n + 1}`, port: 7100 } })),
 });
 
-it('digits are read in two groups', () => expect(grouped('012345')).toBe('012 345'));
+it("splits the digits into two groups", () => expect(grouped('012345')).toBe('012 345'));
 
 it.each([
   [[], ''],
@@ -15,27 +15,27 @@ it.each([
   [['Office', 'CNC-PC'], 'Office and CNC-PC'],
   [['Office', 'CNC-PC', 'Laser'], 'Office, CNC-PC and Laser'],
   [['Office', 'CNC-PC', 'Laser', 'Pi', 'Mac'], 'Office, CNC-PC and 3 more'],
-])('the workstations %j are called %j', (names, words) => {
+])("formats the workstations %j as %j", (names, words) => {
   expect(workstationWords(ENGLISH, named(...names))).toBe(words);
 });
 
-it('a shop that is seen says from where, and of how many workstations', () => {
+it("shows the workstation count and one address of a discovered shop", () => {
   expect(fromWords(ENGLISH, named('Office'))).toBe('1 workstation found at 10.0.0.1');
   expect(fromWords(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations found, one at 10.0.0.1');
   expect(fromWords(GERMAN, named('Office', 'Pi'))).toBe('2 Arbeitsplätze gefunden, einer unter 10.0.0.1');
 });
 
-describe('an address', () => {
+describe("checkAddress", () => {
   it.each([
     ['192.168.1.7', { host: '192.168.1.7', port: 7100 }],
     [' cnc-pc.local:7101 ', { host: 'cnc-pc.local', port: 7101 }],
     ['[fe80::1]:7102', { host: 'fe80::1', port: 7102 }],
-  ])('%j is understood', (address, value) => {
+  ])("accepts %j", (address, value) => {
     expect(checkAddress(ENGLISH, address)).toEqual({ ok: true, value });
   });
 
   it.each(['', 'http://x', 'a b', 'x:0', 'x:70000', 'fe80::1', 'me@x', 'x:y', 'x'.repeat(300)])(
-    '%j is refused in a sentence',
+    "rejects %j with a message",
     (address) => {
       const sentence = 'Enter an address like 192.168.1.7 or cnc-pc:7100.';
       expect(checkAddress(ENGLISH, address)).toEqual({ ok: false, sentence });
@@ -43,8 +43,8 @@ describe('an address', () => {
   );
 });
 
-describe('a name', () => {
-  it('is taken without the blanks around it', () => {
+describe("checkName", () => {
+  it("trims whitespace", () => {
     expect(checkName(ENGLISH, 'name', ' Büro 2 ')).toEqual({ ok: true, value: 'Büro 2' });
     expect(checkName(ENGLISH, 'found', 'x'.repeat(80))).toMatchObject({ ok: true });
   });
@@ -53,7 +53,7 @@ describe('a name', () => {
     [' ', 'Shop name must not be empty.'],
     ['x'.repeat(81), 'Shop name must be at most 80 characters.'],
     ['a\u202eb', 'Shop name must not contain control characters.'],
-  ])('%j is refused in a sentence', (text, sentence) => {
+  ])("rejects %j with a message", (text, sentence) => {
     expect(checkName(ENGLISH, 'found', text)).toEqual({ ok: false, sentence });
   });
 });

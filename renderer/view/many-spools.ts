@@ -1,11 +1,11 @@
-/** What is done with many spools at once: one command that does all of it, or nothing. */
+/** Helpers for bulk spool actions, which are sent as one atomic batch. */
 import type { CommandInput, SingleInput } from '../../shared/domain/commands.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** Ids that are named before the rest is only counted. */
+/** Further ids are only counted. */
 const NAMED = 6;
 
-/** `S-1, S-2 and S-3`, or of very many the first ones. */
+/** Returns `S-1, S-2 and S-3`, truncating a long list. */
 export function whichWords({ t, all, number }: Words, ids: readonly string[]): string {
   if (ids.length <= NAMED + 1) return all(ids);
   return t('filament.many.which', {
@@ -14,12 +14,12 @@ export function whichWords({ t, all, number }: Words, ids: readonly string[]): s
   });
 }
 
-/** A batch, with one command for each id in their order. */
+/** Builds a batch with one command per id, in order. */
 export function forEach(ids: readonly string[], command: (id: string) => SingleInput): CommandInput {
   return { type: 'batch', commands: ids.map(command) };
 }
 
-/** A value that all have, or empty. */
+/** Returns the value if all are equal, otherwise an empty string. */
 export function commonText(texts: readonly string[]): string {
   const [first = ''] = texts;
   return texts.every((text) => text === first) ? first : '';

@@ -4,23 +4,23 @@ import { lagHistoryWords, lagPath, POINTS, withLag } from './membership-lag.ts';
 
 const SIZE = { width: 61, height: 23 };
 
-describe('how far a workstation was behind lately', () => {
-  it('is kept for so many moments, the newest last', () => {
+describe("lag history", () => {
+  it("keeps a fixed number of samples, newest last", () => {
     const many = Array.from({ length: 100 }, (_, n) => n).reduce<readonly (number | null)[]>(withLag, []);
     expect(many).toHaveLength(POINTS);
     expect(many.at(-1)).toBe(99);
   });
 
-  it('is a line at the bottom while it is up to date', () => {
+  it("draws zero lag along the bottom", () => {
     expect(lagPath([0, 0], SIZE)).toBe('M57.5 21.5h0L59.5 21.5');
   });
 
-  it('fills the height where it was furthest behind, and hardly where that was little', () => {
+  it("scales to the largest lag without exaggerating a small one", () => {
     expect(lagPath([2_000], SIZE)).toBe('M59.5 1.5h0');
     expect(lagPath([1], SIZE)).toBe('M59.5 19.5h0');
   });
 
-  it('has a gap where nothing was heard, and is nothing of nothing', () => {
+  it("leaves gaps for missing samples", () => {
     expect(lagPath([0, null, 0], SIZE)).toBe('M55.5 21.5h0M59.5 21.5h0');
     expect(lagPath([null], SIZE)).toBe('');
     expect(lagPath([], SIZE)).toBe('');
@@ -32,5 +32,5 @@ describe('how far a workstation was behind lately', () => {
     [[12_345, 0], 'At most 12,345 changes behind in the last minute'],
     [[0, null], 'Up to date for the last minute, with gaps in contact'],
     [[null], 'No contact in the last minute'],
-  ])('%j is in words: %s', (lags, words) => expect(lagHistoryWords(ENGLISH, lags)).toBe(words));
+  ])("formats %j as: %s", (lags, words) => expect(lagHistoryWords(ENGLISH, lags)).toBe(words));
 });

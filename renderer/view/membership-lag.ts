@@ -1,26 +1,26 @@
-/** How far a workstation was behind lately, as a line and in words. Pure. */
+/** A workstation's recent replication lag, as a sparkline and as text. */
 import type { Words } from '../../shared/words/words.ts';
 import { mostOf, type Series, seriesPath } from './series.ts';
 
-/** Changes behind; null while nothing is heard of it. The newest is last. */
+/** Lag in changes, newest last; null while there was no contact. */
 export type Lags = Series;
 
-/** So many are kept of each. */
+/** Samples kept per workstation. */
 export const POINTS = 30;
 
 export function withLag(lags: Lags, lag: number | null): Lags {
   return [...lags, lag].slice(-POINTS);
 }
 
-/** What fills the height where there is less: one change is not to look like a thousand. */
+/** Keeps a lag of one change from looking like a thousand. */
 const LEAST_HEIGHT = 10;
 
-/** Of an SVG path of that size: up is behind, and where nothing was heard there is a gap. */
+/** Returns SVG path data, with gaps for missing samples. */
 export function lagPath(lags: Lags, size: Readonly<{ width: number; height: number }>): string {
   return seriesPath(lags, { ...size, points: POINTS, most: Math.max(LEAST_HEIGHT, mostOf(lags)) });
 }
 
-/** The same for who does not see the line. */
+/** The sparkline's text alternative. */
 export function lagHistoryWords({ t, number }: Pick<Words, 't' | 'number'>, lags: Lags): string {
   const heard = lags.filter((lag) => lag !== null);
   if (heard.length === 0) return t('shop.workstation.lag.none');

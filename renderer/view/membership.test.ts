@@ -14,52 +14,52 @@ it.each([
   [2 * HOUR, '2 hours'],
   [48 * HOUR, '2 days'],
   [183 * 24 * HOUR, '183 days'],
-])('%i ms are %s', (ms, words) => expect(leftWords(ENGLISH, ms)).toBe(words));
+])("formats %i ms as %s", (ms, words) => expect(leftWords(ENGLISH, ms)).toBe(words));
 
-it('an invitation says how many it lets in, and for how long', () => {
+it("shows the remaining uses and lifetime of an invitation", () => {
   const open = { leftMs: 5 * HOUR };
   expect(invitationWords(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
   expect(invitationWords(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
   expect(invitationWords(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');
 });
 
-describe('a workstation says', () => {
+describe("formatMemberStatus", () => {
   it.each([
-    ['that it is on its way out', { leaving: true }, 'Leaving the shop'],
-    ['that it cannot be reached', { reachable: false, lag: 5 }, 'Offline'],
-    ['that it was not heard yet', { lag: null }, 'Online, waiting for status'],
-    ['that it has everything', { lag: 0 }, 'Online, up to date'],
-    ['that one change is to come', { lag: 1 }, 'Online, 1 change behind'],
-    ['how many are to come', { lag: 1_234 }, 'Online, 1234 changes behind'],
-    ['that its disk hangs, however far it is', { lag: 0, diskHangs: true }, 'Disk not responding'],
-    ['of itself that it has everything', { self: true, lag: null }, 'Up to date'],
-    ['of itself how many are to come', { self: true, lag: 12 }, '12 changes behind'],
-  ])('%s', (_, fields, words) => {
+    ['a leaving member', { leaving: true }, 'Leaving the shop'],
+    ['an unreachable member', { reachable: false, lag: 5 }, 'Offline'],
+    ['a member with no status yet', { lag: null }, 'Online, waiting for status'],
+    ['an up-to-date member', { lag: 0 }, 'Online, up to date'],
+    ['a member one change behind', { lag: 1 }, 'Online, 1 change behind'],
+    ['a member many changes behind', { lag: 1_234 }, 'Online, 1234 changes behind'],
+    ['a stalled disk regardless of lag', { lag: 0, diskHangs: true }, 'Disk not responding'],
+    ['itself when up to date', { self: true, lag: null }, 'Up to date'],
+    ['itself when behind', { self: true, lag: 12 }, '12 changes behind'],
+  ])("describes %s", (_, fields, words) => {
     expect(stateWords(ENGLISH, aMember({ reachable: true, ...fields }), false)).toBe(words);
   });
 
-  it('nothing of how far it is where nobody can know how far the shop is', () => {
+  it("omits the lag if there is no quorum", () => {
     expect(stateWords(ENGLISH, aMember({ lag: 3 }), true)).toBe('Online');
     expect(stateWords(ENGLISH, aMember({ self: true }), true)).toBe('Online, waiting for the others');
     expect(stateWords(ENGLISH, aMember({ reachable: false }), true)).toBe('Offline');
   });
 });
 
-describe('what changes in a shop is told', () => {
+describe("formatMembershipChanges", () => {
   const [office, laser] = [aMember({ id: '1', name: 'Office' }), aMember({ id: '2', name: 'Laser' })];
   const of = (...members: readonly ReturnType<typeof aMember>[]) => ({ members, requests: [] });
 
-  it('by nothing where nothing did', () => {
+  it("announces nothing if only the lag changed", () => {
     expect(changesWords(ENGLISH, of(office, laser), of({ ...office, lag: 7 }, laser))).toEqual([]);
   });
 
-  it('when somebody asks to join, once', () => {
+  it("announces a join request once", () => {
     const asking = { members: [office], requests: [{ id: 'r', name: 'Pi' }] };
     expect(changesWords(ENGLISH, of(office), asking)).toEqual(['Pi wants to join the shop.']);
     expect(changesWords(ENGLISH, asking, asking)).toEqual([]);
   });
 
-  it('when somebody comes, goes, or cannot be reached', () => {
+  it("announces members joining, leaving and going offline or online", () => {
     expect(changesWords(ENGLISH, of(office), of(office, laser))).toEqual(['Laser has joined the shop.']);
     expect(changesWords(ENGLISH, of(office, laser), of(office))).toEqual(['Laser is no longer in the shop.']);
     const lost = { ...laser, reachable: false };
@@ -71,7 +71,7 @@ describe('what changes in a shop is told', () => {
   });
 });
 
-it('what was chosen is what is shown: the first, where the chosen one is gone', () => {
+it("falls back to the first option if the selected one is gone", () => {
   const others = [{ id: 'a' }, { id: 'b' }];
   expect([chosenOf(others, 'b'), chosenOf(others, 'gone'), chosenOf([], 'gone')]).toEqual(['b', 'a', '']);
 });

@@ -1,9 +1,9 @@
-/** The words of who belongs to the shop, and how it is with them. Pure. */
+/** Formatters for members and invitations. */
 import type { Health, Member } from '../../shared/contract/health.ts';
 import type { JoinRequest, OpenInvitation } from '../../shared/contract/membership.ts';
 import type { Words } from '../../shared/words/words.ts';
 
-/** `3 days`, `2 hours`, `12 minutes`: rounded down, since it ends sooner than is told and never later. */
+/** Returns `3 days`, `2 hours` or `12 minutes`. Rounds down, so it never overstates the time left. */
 export function leftWords({ t }: Pick<Words, 't'>, leftMs: number): string {
   const minutes = Math.max(0, Math.floor(leftMs / 60_000));
   if (minutes < 1) return t('shop.invitations.soon');
@@ -14,7 +14,7 @@ export function leftWords({ t }: Pick<Words, 't'>, leftMs: number): string {
     : t('shop.invitations.days', { count: Math.floor(hours / 24) });
 }
 
-/** `2 more workstations, for 3 days`. */
+/** Returns, for example, `2 uses left, expires in 3 days`. */
 export function invitationWords(
   words: Pick<Words, 't'>,
   { usesLeft, leftMs }: Pick<OpenInvitation, 'usesLeft' | 'leftMs'>,
@@ -27,8 +27,8 @@ export function invitationWords(
 type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskHangs'>;
 
 /**
- * Whether a workstation can be reached, and how far it is behind.
- * @param cutOff whether too few are reachable to tell how far the shop is
+ * Formats a member's reachability and lag.
+ * @param noQuorum true if too few members are reachable to know the lag
  */
 export function stateWords(
   { t, number }: Pick<Words, 't' | 'number'>,
@@ -46,7 +46,7 @@ export function stateWords(
   return t('shop.workstation.reachableBehind', counted);
 }
 
-/** Who belongs, and who asks to. */
+/** The members and pending join requests. */
 export type Company = Readonly<{
   members: readonly Pick<Member, 'id' | 'name' | 'reachable' | 'leaving'>[];
   requests: readonly Pick<JoinRequest, 'id' | 'name'>[];
@@ -56,7 +56,7 @@ export function companyOf({ members, membership }: Pick<Health, 'members' | 'mem
   return { members, requests: membership?.requests ?? [] };
 }
 
-/** What has changed, each in a sentence, for those who do not see it. */
+/** Returns one screen reader announcement per change. */
 export function changesWords({ t }: Pick<Words, 't'>, before: Company, now: Company): readonly string[] {
   const known = new Map(before.members.map((member) => [member.id, member]));
   const left = new Set(now.members.map(({ id }) => id));
@@ -74,7 +74,7 @@ export function changesWords({ t }: Pick<Words, 't'>, before: Company, now: Comp
   ];
 }
 
-/** The one of them that was chosen, or the first where that one is gone, as a list to choose from shows it; empty: none. */
+/** Returns the option a select would show: the chosen one, else the first, else an empty string. */
 export function chosenOf(others: readonly Readonly<{ id: string }>[], chosen: string): string {
   return others.some(({ id }) => id === chosen) ? chosen : (others[0]?.id ?? '');
 }

@@ -1,6 +1,6 @@
-/** Derived views of immutable tables, computed once for each table object. */
+/** Helpers for selectors over immutable tables. */
 
-/** `compute`, remembered for as long as its argument lives. */
+/** Memoises `compute` by argument identity, without keeping the argument alive. */
 export function perObject<A extends object, R>(compute: (argument: A) => R): (argument: A) => R {
   const known = new WeakMap<A, R>();
   return (argument) => {
@@ -14,7 +14,7 @@ export function perObject<A extends object, R>(compute: (argument: A) => R): (ar
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** Order of ids as people expect it: `P-2` before `P-10`. */
+/** Compares ids in natural order: `P-2` before `P-10`. */
 export function byId(a: Readonly<{ id: string }>, b: Readonly<{ id: string }>): number {
   return collator.compare(a.id, b.id);
 }

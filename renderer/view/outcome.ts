@@ -1,4 +1,4 @@
-/** What became of a command, in words. */
+/** Formats an unsuccessful command outcome. */
 import { sentence } from '../../shared/contract/words.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Outcome } from '../store/commander.ts';

@@ -11,11 +11,11 @@ const shop = (job = {}, printer = {}, spool = {}) => ({
   filaments: table(aFilament()),
 });
 
-it('nothing is in the way where all fits', () => {
+it("finds no blockers if everything matches", () => {
   expect(inTheWay(ENGLISH, shop(), CHOSEN)).toEqual({ overruled: [], plate: false, final: [] });
 });
 
-it('nozzle, material, plate and the like can be overruled', () => {
+it("allows overriding nozzle, material and plate mismatches", () => {
   const found = inTheWay(
     ENGLISH,
     shop({ material: 'PETG', nozzleUm: 600 }, { nozzlesUm: [400], state: 'plate' }),
@@ -28,7 +28,7 @@ it('nozzle, material, plate and the like can be overruled', () => {
   });
 });
 
-it('grams, a printer that prints, what is retired and what the job is for cannot', () => {
+it("does not allow overriding weight, a busy or retired printer, or a required spool", () => {
   const found = inTheWay(
     ENGLISH,
     shop({ weightMg: 900_000, spool: 'S-0002' }, { print: 'P-1', retired: true }, { remainingMg: 1_000 }),
@@ -43,6 +43,6 @@ it('grams, a printer that prints, what is retired and what the job is for cannot
   ]);
 });
 
-it('of what is not chosen yet nothing is known', () => {
+it("returns null for an incomplete selection", () => {
   expect(inTheWay(ENGLISH, shop(), { ...CHOSEN, spool: '' })).toBeNull();
 });

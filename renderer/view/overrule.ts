@@ -1,19 +1,19 @@
-/** What somebody who stands in front of the printer may overrule, and what nobody can. Pure. */
+/** The reasons a job cannot start, split by whether the operator may override them. */
 import { misfitWords } from '../../shared/contract/words.ts';
 import { fit, type Misfit, OVERRULABLE } from '../../shared/domain/fit.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Shop } from '../../shared/domain/model.ts';
 
 export type InTheWay = Readonly<{
-  /** Overruled by a start all the same. */
+  /** Overridden by starting anyway. */
   overruled: readonly string[];
-  /** Whether what is on the plate is among it. */
+  /** Whether an uncleared plate is one of them. */
   plate: boolean;
-  /** In the way whatever anybody says. */
+  /** Cannot be overridden. */
   final: readonly string[];
 }>;
 
-/** What is in the way of a job on that printer from that spool; null where one of them is not there. */
+/** Returns what blocks the job on this printer and spool, or null if a record is missing. */
 export function inTheWay(
   words: Words,
   { jobs, printers, spools, filaments }: Pick<Shop, 'jobs' | 'printers' | 'spools' | 'filaments'>,

@@ -1,14 +1,14 @@
-/** Pages of an archive put together as one list, the newest first. */
+/** Merges archive pages into one list, newest first. */
 import type { PageOf } from '../../shared/contract/protocol.ts';
 
-/** The list with what is older behind it. */
+/** Appends an older page. */
 export function withOlder<R>(shown: PageOf<R>, older: PageOf<R>): PageOf<R> {
   return { ...shown, records: [...shown.records, ...older.records], next: older.next };
 }
 
 /**
- * The list with what came in since in front of it. Where more came in than the newest page holds, or the archive is
- * another one, the newest page alone: a list has no holes.
+ * Prepends new records. Returns only the newest page if merging could leave a gap or the archive was
+ * replaced.
  */
 export function withNewest<R>(shown: PageOf<R> | null, newest: PageOf<R>): PageOf<R> {
   const fresh = newest.length - (shown?.length ?? 0);

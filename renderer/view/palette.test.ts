@@ -21,31 +21,31 @@ const told = (text: string, words = ENGLISH) =>
   );
 
 describe('the palette', () => {
-  it('offers everything there is to do as long as nothing is typed', () => {
+  it("lists every action for an empty query", () => {
     expect(told('').flat().sort()).toEqual(PAGE_ACTIONS.map(({ id }) => id).sort());
   });
 
-  it('offers commands by any of their words, in the language of the page, and then records', () => {
+  it("matches actions by their localised names, ahead of records", () => {
     expect(told('new')).toEqual([['newJob'], ['MK4S-1']]);
     expect(told('dark theme')).toEqual([['themeDark']]);
     expect(told('wiegen', createWords({ language: 'de', locale: 'de' }))).toEqual([['weighSpool']]);
   });
 
-  it('offers the record first whose id is typed', () => {
+  it("lists a record first if its id is typed", () => {
     expect(told('s')[0]).toEqual(['S-1']);
     expect(told('mk4')).toEqual([['MK4S-1']]);
   });
 
-  it('offers nothing for what is not there', () => {
+  it("lists nothing if there is no match", () => {
     expect(told('qqq')).toEqual([]);
   });
 
-  it('offers spools where one is to be weighed', () => {
+  it("lists only spools when weighing", () => {
     expect(spoolsFor(tables, '')).toMatchObject([{ of: 'spool', records: [{ id: 'S-1' }] }]);
     expect(spoolsFor(tables, 'MK4')).toEqual([]);
   });
 
-  it('leads to a printer’s own page, whatever it is called, and else to the screen that shows it', () => {
+  it("routes printers to their escaped URL and other records to their screen", () => {
     expect(placeOfRecord({ kind: 'printer', id: 'A/B #1', about: '' })).toEqual({
       address: '#/printers/A%2FB%20%231',
       search: null,

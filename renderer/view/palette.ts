@@ -1,4 +1,4 @@
-/** What the palette offers for what is typed into it. */
+/** Selects the command palette's results for a query. */
 import { ACTION_GROUPS, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
 import type { ActionGroup, PageAction } from '../../shared/contract/actions.ts';
 import type { Shop } from '../../shared/domain/model.ts';
@@ -10,13 +10,13 @@ export type Offer =
   | Readonly<{ kind: 'actions'; group: ActionGroup | null; actions: readonly PageAction[] }>
   | Readonly<{ kind: 'records'; of: FoundKind; records: readonly Found[] }>;
 
-/** Of one kind; and of one kind where there is no other. */
+/** Result limits. The weighing palette lists only spools, so it shows more. */
 const RECORDS = 5;
 const SPOOLS = 20;
 const COMMANDS = 6;
 const KINDS: readonly FoundKind[] = ['printer', 'job', 'spool', 'filament'];
 
-/** All there is to do by groups, or with some text what fits it, the likelier first. */
+/** Returns all actions by group for an empty query, otherwise the matches, best first. */
 export function offersFor(words: Words, tables: Shop, text: string): readonly Offer[] {
   if (text.trim() === '')
     return ACTION_GROUPS.map((group): Offer => ({
@@ -29,12 +29,12 @@ export function offersFor(words: Words, tables: Shop, text: string): readonly Of
     (a, b) => a.rank - b.rank,
   );
   const records = found.map(({ of, found: those }): Offer => ({ kind: 'records', of, records: those }));
-  // Who types an id means that record.
+  // An id match ranks records above actions.
   const isId = found.some(({ rank }) => rank < LOOSE);
   return (isId ? [...records, actions] : [actions, ...records]).filter(hasSome);
 }
 
-/** The spools, of which one is to be weighed. */
+/** Returns the results of the weighing palette. */
 export function spoolsFor(tables: Shop, text: string): readonly Offer[] {
   const { found } = findRecords(tables, 'spool', text, SPOOLS);
   const offer: Offer = { kind: 'records', of: 'spool', records: found };
@@ -51,7 +51,7 @@ function actionsFor({ t, locale }: Words, text: string): readonly PageAction[] {
   }).slice(0, COMMANDS);
 }
 
-/** Where a record is shown: an address, and what its screen is to search for. */
+/** Returns a record's route, and the screen whose search should be set to its id. */
 export function placeOfRecord({ kind, id }: Found): Readonly<{
   address: string;
   search: 'filament' | 'jobs' | null;

@@ -5,7 +5,7 @@ import { pendingWords } from './pending-words.ts';
 
 const weigh = (id: string): SingleInput => ({ type: 'spool.weigh', id, remainingMg: 1 });
 
-it('what waits is counted and named, each once', () => {
+it("counts pending commands and names each record once", () => {
   expect(pendingWords(ENGLISH, [weigh('S-1')])).toEqual({ sentence: 'Saving 1 change…', what: 'spool S-1' });
   expect(
     pendingWords(ENGLISH, [weigh('S-1'), weigh('S-1'), { type: 'job.hold', id: 'J-2', held: true }]),
@@ -18,13 +18,13 @@ it('what waits is counted and named, each once', () => {
   );
 });
 
-it('an import and what is done with many are told apart', () => {
+it("distinguishes an import from a bulk action", () => {
   const wordsOf = (commands: SingleInput[]) => pendingWords(ENGLISH, [{ type: 'batch', commands }]).what;
   expect(wordsOf([weigh('S-1'), weigh('S-2')])).toBe('2 records at once');
   expect(wordsOf([{ type: 'printer.create', maker: 'Prusa', model: 'XL' }])).toBe('import of 1 record');
 });
 
-it('and so in German', () => {
+it("formats in German", () => {
   const german = createWords({ language: 'de', locale: 'de' });
   const undo: CommandInput = { type: 'activity.undo', id: '7' };
   expect(pendingWords(german, [weigh('S-1'), undo])).toEqual({

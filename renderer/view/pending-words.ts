@@ -1,12 +1,11 @@
-/** What waits to be saved, in words. */
+/** Formats pending commands. */
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { Subject } from '../store/pendings.ts';
 
-/** As many are named. */
 const NAMED = 3;
 
-/** `Saving 2 changes…`, and what they are about: `spool S-1 and job J-2`. */
+/** Returns a summary (`Saving 2 changes…`) and the affected records (`spool S-1 and job J-2`). */
 export function pendingWords(
   words: Words,
   commands: readonly CommandInput[],
@@ -26,7 +25,7 @@ export function pendingWords(
 function aboutWords({ t }: Words, command: CommandInput): string {
   switch (command.type) {
     case 'batch':
-      // An import makes records; what is selected is there already.
+      // An import creates records, whereas a bulk action changes existing ones.
       return t(
         command.commands.some(({ type }) => type.endsWith('.create'))
           ? 'shell.pending.what.batch'
@@ -46,7 +45,7 @@ function aboutWords({ t }: Words, command: CommandInput): string {
     case 'job.repeat':
       return t('shell.pending.what.job', { id: command.job });
     default: {
-      // What is before the dot is what the command is about.
+      // The command type's prefix is the record type.
       const subject = command.type.split('.')[0] as Subject;
       return t(`shell.pending.what.${subject}`, { id: command.id });
     }

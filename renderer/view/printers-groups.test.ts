@@ -11,13 +11,13 @@ const printers = table(
 const all = { retired: false, group: null, state: null } as const;
 const ids = (found: readonly Readonly<{ id: string }>[]) => found.map(({ id }) => id);
 
-describe('the groups of printers', () => {
-  it('stand in the order that people count in, those in none last', () => {
+describe("printer groups", () => {
+  it("are in natural order, with ungrouped printers last", () => {
     expect(groupNames(printers)).toEqual(['Hall 2', 'Hall 10', '']);
     expect(groupNames(table(aPrinter({ id: 'A' }), aPrinter({ id: 'B' })))).toEqual(['']);
   });
 
-  it('have each printer once, and none is empty', () => {
+  it("contain each printer once and are never empty", () => {
     const groups = inGroups(groupNames(printers), findPrinters(printers, { ...all, state: 'free' }));
     expect(groups.map(({ group, ids: found }) => [group, found])).toEqual([
       ['Hall 2', ['B']],
@@ -25,7 +25,7 @@ describe('the groups of printers', () => {
     ]);
   });
 
-  it('of a long wall are drawn from the beginning, over the folded ones', () => {
+  it("are truncated to a limit that skips collapsed groups", () => {
     const groups = inGroups(groupNames(printers), findPrinters(printers, { ...all, retired: true }));
     const drawn = (folded: readonly string[], count: number) =>
       beginningOf(groups, new Set(folded), count).map((group) => group.ids);
@@ -34,8 +34,8 @@ describe('the groups of printers', () => {
   });
 });
 
-describe('the filter of printers', () => {
-  it('lets through those of a group, of a state, and the retired ones where they are asked for', () => {
+describe("findPrinters", () => {
+  it("filters by group and state, and includes retired printers on request", () => {
     expect(ids(findPrinters(printers, all))).toEqual(['A', 'B', 'C']);
     expect(ids(findPrinters(printers, { ...all, group: 'Hall 2' }))).toEqual(['B']);
     expect(ids(findPrinters(printers, { ...all, group: '' }))).toEqual(['C']);
@@ -43,7 +43,7 @@ describe('the filter of printers', () => {
     expect(ids(findPrinters(printers, { ...all, retired: true, group: 'Hall 2' }))).toEqual(['B', 'D']);
   });
 
-  it('lets all through where its group is no more', () => {
+  it("ignores a group that no longer exists", () => {
     expect(findPrinters(printers, { ...all, group: 'Cellar' })).toHaveLength(3);
   });
 });

@@ -1,26 +1,25 @@
-/** Printers by the groups that people put them into (a room, a shelf), and which of them a screen lets through. */
+/** Filters printers and arranges them in user-defined groups, such as rooms. */
 import type { Printer, Shop } from '../../shared/domain/model.ts';
 import { groupBy, perObject } from './memo.ts';
 import { printersInOrder, type PrinterState, stateOf } from './printers.ts';
 
-/** `group`, `state`: null for all; a group of `''` are those in none. */
+/** A null `group` or `state` matches all. The group `''` holds ungrouped printers. */
 export type PrinterFilter = Readonly<{
   retired: boolean;
   group: string | null;
   state: PrinterState | null;
 }>;
-/** A group by its name, with the ids of its printers. */
 export type PrinterGroup = Readonly<{ group: string; ids: readonly string[] }>;
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** The groups of a shop in the order of their names, those in none last; a shop without groups has one, `''`. */
+/** Group names in natural order, with `''` (ungrouped) last. */
 export const groupNames = perObject((printers: Shop['printers']): readonly string[] => {
   const names = new Set([...printers.values()].map(({ group }) => group));
   return [...names].sort((a, b) => Number(a === '') - Number(b === '') || collator.compare(a, b));
 });
 
-/** What the filter lets through, in the order of their names. A group that is no more lets all through. */
+/** Returns the matching printers by name. A group that no longer exists is ignored. */
 export function findPrinters(
   printers: Shop['printers'],
   { retired, group, state }: PrinterFilter,
@@ -34,7 +33,7 @@ export function findPrinters(
   );
 }
 
-/** The same printers by group, in the order of the groups' names; none is empty. */
+/** Groups printers in the order of `names`, omitting empty groups. */
 export function inGroups(names: readonly string[], printers: readonly Printer[]): readonly PrinterGroup[] {
   const groups = groupBy(printers, ({ group }) => group);
   return names.flatMap((group) => {
@@ -43,7 +42,9 @@ export function inGroups(names: readonly string[], printers: readonly Printer[])
   });
 }
 
-/** The first so many printers of groups, those of folded groups not counted: what is drawn of a long wall. */
+/**
+ * Keeps the first `count` printers, skipping collapsed groups, so that a long list can render incrementally.
+ */
 export function beginningOf(
   groups: readonly PrinterGroup[],
   folded: ReadonlySet<string>,

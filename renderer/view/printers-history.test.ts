@@ -5,7 +5,7 @@ import { jobsById, printsOn, tookMs } from './printers-history.ts';
 const ended = (id: string, endedAt: number, more = {}) =>
   aPrint({ id, endedAt, outcome: 'done', startedAt: 0, ...more });
 
-it('the finished prints of a printer come from tables and archive, each once, the newest first', () => {
+it("merges finished prints from tables and archive, deduplicated and newest first", () => {
   const moved = ended('2', 20);
   const found = printsOn(
     'MK4S-1',
@@ -16,18 +16,18 @@ it('the finished prints of a printer come from tables and archive, each once, th
   expect(found[1]).toBe(moved);
 });
 
-it('a print that never began, since its start was taken back, is none of them', () => {
+it("excludes a print whose start was undone", () => {
   const mistaken = aPrint({ id: '2', outcome: 'cancelled', startedAt: 5, endedAt: 5, usedMg: 0 });
   expect(printsOn('MK4S-1', [mistaken, ended('1', 10)]).map(({ id }) => id)).toEqual(['1']);
 });
 
-it('a print took from its start to its end, and never less than nothing', () => {
+it("measures the duration of a print, clamped at zero", () => {
   const [print] = printsOn('MK4S-1', [ended('1', 60_000)]);
   expect(tookMs(print!)).toBe(60_000);
   expect(tookMs({ ...print!, startedAt: 90_000 })).toBe(0);
 });
 
-it('a job that was read twice is known as it is now', () => {
+it("keeps the newer version of a duplicated job", () => {
   const [newer, older] = [aJob({ note: 'newer' }), aJob({ note: 'older' })];
   expect([...jobsById([newer, older]).values()]).toEqual([newer]);
 });

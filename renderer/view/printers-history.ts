@@ -1,4 +1,4 @@
-/** What was printed on one printer: finished prints from the tables and, read page by page, from the archive. */
+/** A printer's history: finished prints from the replica and the archive. */
 import type { Job, Print } from '../../shared/domain/model.ts';
 import { neverBegan } from '../../shared/domain/prints.ts';
 import { byId } from './memo.ts';
@@ -11,9 +11,9 @@ const isFinishedOn =
     print.printer === printer && print.endedAt !== null && !neverBegan(print);
 
 /**
- * The finished prints of a printer, the newest first: by their numbers, since a clock may have been set back meanwhile. One that
- * is in both places, as it is while a job moves into the archive, or twice in the archive, counts as it is in the first of them.
- * @param sources each with the newest first, or in any order
+ * Returns a printer's finished prints, newest first. Sorts by id because the clock may have been set back. If
+ * a print appears twice, as it does while being archived, the first occurrence wins.
+ * @param sources in order of precedence
  */
 export function printsOn(printer: string, ...sources: readonly Iterable<Print>[]): readonly FinishedPrint[] {
   const found = new Map<string, FinishedPrint>();
@@ -23,14 +23,13 @@ export function printsOn(printer: string, ...sources: readonly Iterable<Print>[]
   return [...found.values()].sort((a, b) => byId(b, a));
 }
 
-/** Jobs by their ids, of those that were read; of one that was read twice the newer version. */
+/** Indexes jobs by id, keeping the newer of two versions. */
 export function jobsById(newestFirst: readonly Job[]): ReadonlyMap<string, Job> {
   const jobs = new Map<string, Job>();
   for (const job of newestFirst) if (!jobs.has(job.id)) jobs.set(job.id, job);
   return jobs;
 }
 
-/** How long a print took, ms. */
 export function tookMs({ startedAt, endedAt }: FinishedPrint): number {
   return Math.max(0, endedAt - startedAt);
 }

@@ -1,4 +1,4 @@
-/** The queue of one printer, as its page shows it. */
+/** The queue shown on a printer's page. */
 import { expect, it } from 'vitest';
 import type { Job } from '../../shared/domain/model.ts';
 import { ShopTables } from '../../shared/domain/tables.ts';
@@ -20,7 +20,7 @@ function queueOn(printer: string, ...jobs: readonly Job[]): readonly string[] {
   return jobsFor(shop, printer);
 }
 
-it('has what names the printer and what could be printed there, in the order of the queue', () => {
+it("lists the jobs that name or fit the printer, in queue order", () => {
   const jobs = [
     aJob({ id: 'J-1', ...any, rank: 3 }),
     aJob({ id: 'J-2', rank: 1 }),
@@ -30,7 +30,7 @@ it('has what names the printer and what could be printed there, in the order of 
   expect(queueOn('XL-1', ...jobs)).toEqual(['J-3', 'J-1']);
 });
 
-it('has what is on hold only where it names the printer, and what lacks filament too', () => {
+it("lists held jobs and jobs short of filament only if they name the printer", () => {
   const held = aJob({ id: 'J-1', held: true, rank: 1 });
   const heldForAny = aJob({ id: 'J-2', ...any, held: true, rank: 2 });
   const heavy = aJob({ id: 'J-3', weightMg: 900_000, rank: 3 });

@@ -24,8 +24,8 @@ const shop = Object.assign(new ShopTables(), {
   ),
 });
 
-describe('the order on the wall', () => {
-  it('has first what needs a hand, and nothing that is out of use', () => {
+describe("wallOrder", () => {
+  it("puts printers that need attention first and omits retired ones", () => {
     expect(wallOrder(shop, null, 20_000)).toEqual([
       'F-failed',
       'E-plate',
@@ -36,19 +36,19 @@ describe('the order on the wall', () => {
     ]);
   });
 
-  it('is of one group where that is asked for, and of all where there is none of that name', () => {
+  it("filters by group and ignores an unknown group", () => {
     expect(wallOrder(shop, 'Hall', 0)).toEqual(['C-prints', 'A-mends']);
     expect(wallOrder(shop, 'Cellar', 0)).toHaveLength(6);
   });
 
-  it('knows a plate with a failure on it', () => {
+  it("detects a failed print on the plate", () => {
     expect(wallStateOf(shop, shop.printers.get('F-failed')!)).toBe('failed');
     expect(wallStateOf(shop, shop.printers.get('E-plate')!)).toBe('plate');
   });
 });
 
-describe('the tiles of a wall', () => {
-  it('are 24 at once on a television, and fewer are larger', () => {
+describe("wallLayout", () => {
+  it("shows up to 24 tiles on a television and enlarges fewer", () => {
     expect(wallLayout(24, TELEVISION)).toMatchObject({ columns: 6, rows: 4 });
     expect(wallLayout(60, TELEVISION)).toEqual(wallLayout(24, TELEVISION));
     const [six, four] = [wallLayout(6, TELEVISION), wallLayout(24, TELEVISION)];
@@ -56,13 +56,13 @@ describe('the tiles of a wall', () => {
     expect(six.scale).toBeGreaterThan(1.9 * four.scale);
   });
 
-  it('are as many as have room in a small window, one where not even that has', () => {
+  it("shows as many tiles as fit a small window, and at least one", () => {
     expect(wallLayout(24, { width: 1232, height: 700 })).toMatchObject({ columns: 4, rows: 3 });
     expect(wallLayout(24, { width: 368, height: 700 })).toMatchObject({ columns: 1, rows: 3 });
     expect(wallLayout(24, { width: 100, height: 50 })).toEqual({ columns: 1, rows: 1, scale: 1 });
   });
 
-  it('of a page all have room, on as many pages as it takes, each printer once', () => {
+  it("paginates so that every page fits and each printer appears once", () => {
     const side = fc.integer({ min: 1, max: 4_000 });
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 200 }), side, side, (count, width, height) => {

@@ -1,4 +1,4 @@
-/** What hangs on the wall: which printers, in which order, and how many of them are large enough to be read. */
+/** Ordering and layout of the wall display. */
 import type { Printer, Shop } from '../../shared/domain/model.ts';
 import { byId } from './memo.ts';
 import { groupNames } from './printers-groups.ts';
@@ -7,14 +7,14 @@ import { doneAt } from './progress.ts';
 
 export type WallState = PrinterState | 'failed';
 
-/** As `stateOf`, and a failure that still lies on the plate. */
+/** The printer's state, or `failed` if a failed print is still on its plate. */
 export function wallStateOf({ prints }: Pick<Shop, 'prints'>, printer: Printer): WallState {
   return holdsFailure(prints, printer) ? 'failed' : stateOf(printer);
 }
 
 /**
- * The printers in use, those that need a hand first: failed, plate to be cleared, over the estimate; then what prints,
- * what is free and what is being mended. Among those of one kind by name, so that nobody has to look for them.
+ * Returns the active printers, most urgent first: failed, plate to clear, over estimate, printing, idle,
+ * maintenance. Ties are sorted by name so that printers are easy to find.
  * @param group null for all
  */
 export function wallOrder(shop: Shop, group: string | null, now: number): readonly string[] {
@@ -49,25 +49,21 @@ function isOver({ prints, jobs }: Shop, printer: Printer, now: number): boolean 
   return at !== null && now >= at;
 }
 
-/** More than this many at once nobody takes in. */
+/** More tiles than this cannot be read at a glance. */
 const MOST = 24;
-/** The smallest tile, in px: its state is still read across a room. */
+/** The smallest tile, in px, that is legible across a room. */
 const TILE = { width: 288, height: 216 };
 const GAP = 12;
-/** Larger letters help nobody. */
 const LARGEST = 3;
 
 export type WallLayout = Readonly<{
   columns: number;
   rows: number;
-  /** How many times as large as the smallest a tile is. */
+  /** Tile size relative to the minimum. */
   scale: number;
 }>;
 
-/**
- * The tiles of a wall, as large as its room (px) lets them be: as many columns and rows as hold all of them, or, where
- * that is not possible, as many as have room.
- */
+/** Returns the grid with the largest tiles that holds all printers in `viewport` (px), or as many as fit. */
 export function wallLayout(count: number, room: Readonly<{ width: number; height: number }>): WallLayout {
   const fits = (length: number, tile: number) => Math.max(1, Math.floor((length + GAP) / (tile + GAP)));
   const mostColumns = fits(room.width, TILE.width);
@@ -82,13 +78,13 @@ export function wallLayout(count: number, room: Readonly<{ width: number; height
       ((room.height + GAP) / rows - GAP) / TILE.height,
       LARGEST,
     );
-    // Of two that are as large the one with fewer columns: names have more room.
+    // On a tie, prefer fewer columns to leave more room for names.
     if (best === null || scale > best.scale + 0.01) best = { columns, rows, scale };
   }
   return best === null ? { columns: 1, rows: 1, scale: 1 } : { ...best, scale: Math.max(1, best.scale) };
 }
 
-/** The pages of a wall, each as many as the layout holds; at least one. */
+/** Splits the printers into pages. Always returns at least one. */
 export function wallPages(
   ids: readonly string[],
   { columns, rows }: WallLayout,

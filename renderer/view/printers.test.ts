@@ -14,7 +14,7 @@ import {
 
 const GERMAN = createWords({ language: 'de', locale: 'de' });
 
-it('a printer prints, is free, waits for a hand, or is out of use', () => {
+it("derives the display state of a printer", () => {
   expect(stateOf(aPrinter())).toBe('free');
   expect(stateOf(aPrinter({ print: 'P-0001' }))).toBe('printing');
   expect(stateOf(aPrinter({ state: 'plate' }))).toBe('plate');
@@ -23,7 +23,7 @@ it('a printer prints, is free, waits for a hand, or is out of use', () => {
   expect(stateOf(aPrinter({ retired: true, state: 'plate' }))).toBe('retired');
 });
 
-it('printers stand in the order that people count in, those out of use last', () => {
+it("sorts printers in natural order, with retired ones last", () => {
   const printers = table(
     aPrinter({ id: 'P-10' }),
     aPrinter({ id: 'P-1', retired: true }),
@@ -33,10 +33,10 @@ it('printers stand in the order that people count in, those out of use last', ()
   expect(freePrinters(printers)).toBe(1);
 });
 
-describe('a free printer', () => {
+describe("freeSince", () => {
   const printer = aPrinter({ createdAt: 100 });
 
-  it('is free since its last print ended, in whatever order they are found', () => {
+  it("returns the end of the last print, regardless of table order", () => {
     const prints = table(
       aPrint({ id: '2', endedAt: 500, startedAt: 400 }),
       aPrint({ id: '1', endedAt: 300 }),
@@ -45,12 +45,12 @@ describe('a free printer', () => {
     expect(freeSince(prints, printer)).toBe(500);
   });
 
-  it('that never printed is free since it came', () => {
+  it("returns the creation time if the printer never printed", () => {
     expect(freeSince(table(aPrint({ endedAt: null })), printer)).toBe(100);
   });
 });
 
-it('a full plate holds a failure where the print that ended there last failed', () => {
+it("reports a failure on an uncleared plate if the last print failed", () => {
   const printer = aPrinter({ state: 'plate' });
   const done = aPrint({ id: '1', endedAt: 300, outcome: 'done' });
   const failed = aPrint({ id: '2', endedAt: 500, outcome: 'failed' });
@@ -61,7 +61,7 @@ it('a full plate holds a failure where the print that ended there last failed', 
   expect(lastPrintOn(table(aPrint()), printer.id)).toBeUndefined();
 });
 
-it('what ended last is what was started last, although the clock was set back an hour in between', () => {
+it("finds the last print by id, even if the clock was set back", () => {
   const HOUR_MS = 3_600_000;
   const before = aPrint({ id: 'PR-0009', startedAt: 3 * HOUR_MS, endedAt: 4 * HOUR_MS, outcome: 'done' });
   const after = aPrint({
@@ -74,7 +74,7 @@ it('what ended last is what was started last, although the clock was set back an
   expect(holdsFailure(table(after, before), aPrinter({ state: 'plate' }))).toBe(true);
 });
 
-it('a wall in words counts what waits for hands', () => {
+it("summarises printer counts by state", () => {
   expect(wallWords(ENGLISH, [aPrinter()])).toBe('0 printing, 1 idle');
   const printers = [
     aPrinter({ print: 'P-0001' }),
@@ -85,7 +85,7 @@ it('a wall in words counts what waits for hands', () => {
   expect(wallWords(GERMAN, printers)).toBe('1 im Druck, 0 frei, 1 zu räumen, 1 in Wartung');
 });
 
-it('every slot is shown, whether something is in it or not', () => {
+it("lists every slot, including empty ones", () => {
   expect(slotsOf(aPrinter({ slots: 2, loaded: [null, 'S-1'] }))).toEqual([
     { slot: 1, spool: null },
     { slot: 2, spool: 'S-1' },

@@ -1,17 +1,16 @@
-/** What the printers' screen shows, from the tables. */
+/** Selectors for printers. */
 import type { Print, Printer, Shop } from '../../shared/domain/model.ts';
 import { neverBegan } from '../../shared/domain/prints.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { byId, perObject } from './memo.ts';
 
-/** `plate`: something has to be taken off before anything can start. */
+/** `plate`: the plate must be cleared before the next print. */
 export const STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
 export type PrinterState = (typeof STATES)[number];
 
-/** What a printer does and can do, without what people write about it. */
+/** A printer's operational fields, without descriptive ones such as its note. */
 export type Doing = Pick<Printer, 'id' | 'state' | 'print' | 'slots' | 'loaded' | 'retired' | 'createdAt'>;
 
-/** That part of a printer. */
 export function doingOf({ id, state, print, slots, loaded, retired, createdAt }: Printer): Doing {
   return { id, state, print, slots, loaded, retired, createdAt };
 }
@@ -22,19 +21,19 @@ export function stateOf(printer: Pick<Doing, 'state' | 'print' | 'retired'>): Pr
   return printer.state === 'ready' ? 'free' : printer.state;
 }
 
-/** Printers in the order of their names; retired ones last. */
+/** Printers by name, with retired ones last. */
 export const printersInOrder = perObject((printers: Shop['printers']): readonly Printer[] =>
   [...printers.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b)),
 );
 
-/** Those that are not retired, in that order. */
+/** Active printers by name. */
 export const inUse = perObject((printers: Shop['printers']): readonly Printer[] =>
   printersInOrder(printers).filter(({ retired }) => !retired),
 );
 
 /**
- * Each printer's print that ended last, among those that screens have. They follow each other there and are numbered as
- * they start, which holds where their times do not: a clock may have been set back between them.
+ * Each printer's last finished print in the replica. Compares ids, which follow start order, because the
+ * clock may have been set back.
  */
 const lastPrints = perObject((prints: Shop['prints']): ReadonlyMap<string, Print> => {
   const last = new Map<string, Print>();
@@ -46,12 +45,12 @@ const lastPrints = perObject((prints: Shop['prints']): ReadonlyMap<string, Print
   return last;
 });
 
-/** What was last printed there, whatever became of it; undefined where that is long ago, or never was. */
+/** Returns the last finished print with any outcome; undefined if there is none or it is archived. */
 export function lastPrintOn(prints: Shop['prints'], printer: string): Print | undefined {
   return lastPrints(prints).get(printer);
 }
 
-/** Since when a printer that prints nothing has been free: its last print's end, or when it came. */
+/** Returns when an idle printer's last print ended, or else when the printer was added. */
 export function freeSince(
   prints: Shop['prints'],
   { id, createdAt }: Pick<Doing, 'id' | 'createdAt'>,
@@ -59,7 +58,7 @@ export function freeSince(
   return lastPrintOn(prints, id)?.endedAt ?? createdAt;
 }
 
-/** Whether what is on a printer's plate is a print that failed. */
+/** Whether a failed print is still on the plate. */
 export function holdsFailure(prints: Shop['prints'], printer: Doing): boolean {
   return stateOf(printer) === 'plate' && lastPrintOn(prints, printer.id)?.outcome === 'failed';
 }
@@ -71,10 +70,10 @@ export const freePrinters = perObject((printers: Shop['printers']): number => {
   return free;
 });
 
-/** `3 printing, 2 free, 1 to be cleared`. */
+/** Returns, for example, `3 printing, 2 idle, 1 to clear`. */
 export function wallWords({ t, number }: Words, printers: readonly Printer[]): string {
   const count = (state: PrinterState) => printers.filter((printer) => stateOf(printer) === state).length;
-  // Whether something prints or is free is always said; the rest where there is something to say.
+  // Printing and idle counts always appear; the others only if non-zero.
   return (['printing', 'free', 'plate', 'maintenance'] as const)
     .map((state) => ({ state, many: count(state) }))
     .filter(({ state, many }) => many > 0 || state === 'printing' || state === 'free')
@@ -82,7 +81,7 @@ export function wallWords({ t, number }: Words, printers: readonly Printer[]): s
     .join(', ');
 }
 
-/** The numbers of a printer's slots with what is in each; also a slot that it should no longer have. */
+/** Returns each slot with its spool, including loaded slots beyond the current slot count. */
 export function slotsOf({
   slots,
   loaded,

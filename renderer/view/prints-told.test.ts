@@ -7,7 +7,7 @@ const jobs = table(aJob({ id: 'J-1', file: 'bracket.gcode' }), aJob({ id: 'J-2',
 const prints = table(aPrint({ id: 'P-1', job: 'J-1' }), aPrint({ id: 'P-2', job: 'J-2' }));
 const shop = (print: string | null) => ({ printers: table(aPrinter({ print })), prints, jobs });
 
-it('prints that begin and end are told, once', () => {
+it("announces each start and end of a print once", () => {
   const [free, first, second] = [shop(null), shop('P-1'), shop('P-2')];
   expect(printsTold(ENGLISH, free, first)).toEqual(['MK4S-1 is printing bracket.gcode.']);
   expect(printsTold(ENGLISH, first, first)).toEqual([]);

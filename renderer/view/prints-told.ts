@@ -3,7 +3,7 @@ import type { Words } from '../../shared/words/words.ts';
 
 type Known = Pick<Shop, 'printers' | 'prints' | 'jobs'>;
 
-/** Which prints have begun and ended, each in a sentence, for those who do not see it. */
+/** Returns a screen reader announcement for each print that started or ended. */
 export function printsTold({ t }: Pick<Words, 't'>, before: Known, now: Known): readonly string[] {
   if (before.printers === now.printers) return [];
   const fileOf = ({ prints, jobs }: Known, print: string) => jobs.get(prints.get(print)?.job ?? '')?.file;

@@ -13,11 +13,11 @@ it.each([
   [20 * MINUTE + 100, 40_000],
   [90 * MINUTE, 120_000],
   [-MINUTE, 0],
-])('after %d ms a print has taken its part of the grams, and never more', (now, mg) => {
+])("estimates usage proportionally after %d ms, capped at the planned weight", (now, mg) => {
   expect(proposedMg(print, job, now)).toBe(mg);
 });
 
-it('what came from an earlier spool is booked already', () => {
+it("excludes usage already charged to an earlier spool", () => {
   const earlier = [{ spool: 'S-1', usedMg: 40_000 }];
   const changed = aPrint({ startedAt: 0, plannedMg: 80_000, usedMg: 40_000, earlier });
   expect(proposedMg(changed, job, 30 * MINUTE)).toBe(20_000);
@@ -25,20 +25,20 @@ it('what came from an earlier spool is booked already', () => {
   expect(proposedMg(changed, job, 600 * MINUTE)).toBe(80_000);
 });
 
-it('what a scale told meanwhile is the least that it has taken', () => {
+it("never estimates less than a mid-print weighing showed", () => {
   const weighed = aPrint({ startedAt: 0, plannedMg: 90_000, usedMg: 30_000 });
   expect(proposedMg(weighed, job, 10 * MINUTE)).toBe(30_000);
   expect(proposedMg(weighed, job, 30 * MINUTE)).toBe(60_000);
   expect(proposedMg(weighed, aJob(), 30 * MINUTE)).toBe(30_000);
 });
 
-it('without an estimate nothing is proposed, and no end foretold', () => {
+it("gives no usage or end time without a time estimate", () => {
   expect(proposedMg(print, aJob(), 30 * MINUTE)).toBe(0);
   expect(doneAt(print, aJob())).toBeNull();
   expect(doneAt(print, job)).toBe(3_600_000);
 });
 
-describe('how far a print is', () => {
+describe("progressOf", () => {
   it.each([
     [0, 0, 60 * MINUTE, null],
     [-5 * MINUTE, 0, 60 * MINUTE, null],
@@ -46,11 +46,11 @@ describe('how far a print is', () => {
     [60 * MINUTE - 1, 99, 1, null],
     [60 * MINUTE, 99, 0, 0],
     [72 * MINUTE, 99, 0, 12 * MINUTE],
-  ])('after %d ms is its part of the estimate, and never all of it', (now, percent, leftMs, overMs) => {
+  ])("reports the elapsed share after %d ms, capped at 99 per cent", (now, percent, leftMs, overMs) => {
     expect(progressOf(print, job, now)).toEqual({ percent, leftMs, overMs, doneAt: 60 * MINUTE });
   });
 
-  it('is unknown without an estimate', () => {
+  it("returns null without an estimate", () => {
     expect(progressOf(print, aJob(), 30 * MINUTE)).toBeNull();
   });
 
@@ -61,7 +61,7 @@ describe('how far a print is', () => {
       '12 min über der Schätzung',
       /^25 % \(geschätzt\) · fertig \d\d:\d\d/,
     ],
-  ])('says that it is estimated, and when it is over', (words, over, part) => {
+  ])("labels progress as estimated and reports an overrun", (words, over, part) => {
     const said = (now: number) => progressWords(words, progressOf(print, job, now)!, now);
     expect(said(72 * MINUTE)).toBe(over);
     expect(said(15 * MINUTE)).toMatch(part);

@@ -1,4 +1,4 @@
-/** How far a print is, by its job's estimate: what it has taken so far, and when it should be done. */
+/** Estimates a print's progress, filament use and end time from its job's time estimate. */
 import type { Job, Print } from '../../shared/domain/model.ts';
 import { wholeMg } from '../../shared/domain/prints.ts';
 import { partBy, weighedMg } from '../../shared/domain/weighed.ts';
@@ -7,12 +7,12 @@ import type { Words } from '../../shared/words/words.ts';
 type Running = Pick<Print, 'startedAt' | 'plannedMg' | 'usedMg' | 'earlier'>;
 type Estimated = Pick<Job, 'weightMg' | 'estimateSeconds'>;
 
-/** Rounded as a scale would show it. */
+/** 0.1 g, the resolution of a typical scale. */
 const TENTH_MG = 100;
 
 /**
- * What a print has probably taken off the spool that it prints from now: elapsed ÷ estimate × weight, without what is
- * booked from earlier spools. No more than a scale told where nobody said how long it takes.
+ * Estimates usage from the current spool: elapsed ÷ estimate × weight, minus usage charged to earlier spools.
+ * Without a time estimate, returns the usage measured by weighing.
  */
 export function proposedMg(print: Running, job: Estimated, now: number): number {
   const { weightMg, estimateSeconds } = job;
@@ -23,23 +23,23 @@ export function proposedMg(print: Running, job: Estimated, now: number): number 
   return Math.round(Math.max(toldMg, here) / TENTH_MG) * TENTH_MG;
 }
 
-/** When a print should be done; null where there is no estimate. */
+/** Returns the expected end time, or null without an estimate. */
 export function doneAt({ startedAt }: Running, { estimateSeconds }: Estimated): number | null {
   return estimateSeconds === null ? null : startedAt + estimateSeconds * 1_000;
 }
 
-/** By the estimate alone: nobody asks the machine. */
+/** Based only on the estimate; the printer is not queried. */
 export type Progress = Readonly<{
-  /** Whole per cent, never 100: only a hand at the printer knows that it is done. */
+  /** An integer below 100, because only the operator can confirm completion. */
   percent: number;
   doneAt: number;
-  /** How long it should take still; 0 once it is over its estimate. */
+  /** Estimated time remaining; 0 once the estimate has passed. */
   leftMs: number;
-  /** How long it has been over its estimate; null while it is not. */
+  /** Time past the estimate; null until then. */
   overMs: number | null;
 }>;
 
-/** How far a print is; null where there is no estimate. */
+/** Returns null without an estimate. */
 export function progressOf(print: Running, job: Estimated, now: number): Progress | null {
   const at = doneAt(print, job);
   if (at === null) return null;
@@ -53,7 +53,7 @@ export function progressOf(print: Running, job: Estimated, now: number): Progres
   };
 }
 
-/** `62 % (estimated) · done 16:40`, or `over its estimate by 12 min`. */
+/** Returns `62% (estimated) · ETA 16:40` or `12 min over estimate`. */
 export function progressWords({ t, number, moment, span }: Words, progress: Progress, now: number): string {
   const { percent, overMs } = progress;
   if (overMs !== null) return t('printers.progress.over', { time: span(overMs) });

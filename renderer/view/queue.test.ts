@@ -5,7 +5,7 @@ import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../testing/rec
 import * as queue from './queue.ts';
 import { ENGLISH } from '../../shared/words/words.ts';
 
-/** A shop of these; whatever is not said is as it usually is. */
+/** Builds a shop from these records, with defaults for the rest. */
 function shopOf(
   jobs: readonly Job[],
   printers: readonly Printer[],
@@ -21,8 +21,8 @@ function shopOf(
 const loaded = { loaded: ['S-0001'] };
 const any = { printer: null, spool: null, material: 'PLA' };
 
-describe('what a printer prints next', () => {
-  it('is the first in the queue that could start there, named or not', () => {
+describe("nextOn", () => {
+  it("returns the first job that could start on the printer, named or not", () => {
     const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', rank: 2 })];
     const shop = shopOf(jobs, [aPrinter(loaded), aPrinter({ id: 'XL-1' })]);
     expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toEqual({
@@ -38,14 +38,14 @@ describe('what a printer prints next', () => {
     expect(queue.nextOn(ENGLISH, shop, 'other')).toBeNull();
   });
 
-  it('is the first one all the same where too few jobs wait for all printers', () => {
+  it("falls back to the first job if there are more printers than jobs", () => {
     const printers = [aPrinter(loaded), aPrinter({ id: 'XL-1', loaded: ['S-0002'] })];
     const spools = [aSpool(), aSpool({ id: 'S-0002' })];
     const shop = shopOf([aJob({ id: 'J-1', ...any })], printers, spools);
     expect(printers.map(({ id }) => queue.nextOn(ENGLISH, shop, id)?.job)).toEqual(['J-1', 'J-1']);
   });
 
-  it('is one that names it and cannot start, where no other can: with the reason', () => {
+  it("falls back to a blocked job that names the printer, with the reason", () => {
     const heavy = aJob({ id: 'J-1', weightMg: 900_000, rank: 1 });
     const light = aJob({ id: 'J-2', weightMg: 1_000, rank: 2 });
     const printers = [aPrinter(loaded)];
@@ -61,15 +61,15 @@ describe('what a printer prints next', () => {
     );
   });
 
-  it('is none that is on hold', () => {
+  it("skips held jobs", () => {
     const shop = shopOf([aJob({ held: true })], [aPrinter(loaded)]);
     expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toBeNull();
     expect(queue.bestStart(ENGLISH, shop, 'J-0001')).toBeNull();
   });
 });
 
-describe('a start', () => {
-  it('says that the plate is clear where nothing else is in the way', () => {
+describe("start options", () => {
+  it("confirm the plate is clear if that is the only obstacle", () => {
     const start = queue.bestStart(
       ENGLISH,
       shopOf([aJob()], [aPrinter({ ...loaded, state: 'plate' })]),
@@ -86,7 +86,7 @@ describe('a start', () => {
     expect(queue.whyWaits(ENGLISH, start)).toBe('MK4S-1: plate not cleared');
   });
 
-  it('is at the best of all places, and may be at any other', () => {
+  it("list every suitable printer, best first", () => {
     const printers = [aPrinter(loaded), aPrinter({ id: 'A-1', print: 'P-1' }), aPrinter({ id: 'B-1' })];
     const shop = shopOf([aJob(any)], printers);
     expect(queue.startsOf(ENGLISH, shop, 'J-0001').map(({ printer, blocked }) => [printer, blocked])).toEqual(
@@ -99,7 +99,7 @@ describe('a start', () => {
     expect(queue.whyWaits(ENGLISH, queue.bestStart(ENGLISH, shop, 'J-0001')!)).toBe('');
   });
 
-  it('is nowhere without a printer', () => {
+  it("are blocked if there is no printer", () => {
     const start = queue.bestStart(ENGLISH, shopOf([aJob(any)], []), 'J-0001')!;
     expect(start).toMatchObject({ printer: null, blocked: 'no printer available' });
     expect(queue.startCommand(start)).toEqual({ type: 'job.start', id: 'J-0001' });
@@ -107,7 +107,7 @@ describe('a start', () => {
   });
 });
 
-it('the prints of a job that run are those on printers', () => {
+it("finds the running prints of a job through the printers", () => {
   const job = aJob({ status: 'Running', running: 1 });
   const prints = table(aPrint(), aPrint({ id: 'P-0002', outcome: 'failed', endedAt: 5 }));
   const printers = table(aPrinter({ print: 'P-0001' }), aPrinter({ id: 'XL-1' }));

@@ -1,4 +1,4 @@
-/** The queue as rows and cards show it: where each job could start, what a printer could print next, and why not. */
+/** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
 import { misfitWords } from '../../shared/contract/words.ts';
 import type { Misfit } from '../../shared/domain/fit.ts';
 import type { Job, Printer, Shop } from '../../shared/domain/model.ts';
@@ -7,28 +7,28 @@ import type { Words } from '../../shared/words/words.ts';
 import { deal } from './deal.ts';
 import { perObject } from './memo.ts';
 
-/** How a job would be started at a place. Flat, so that two of them are easily compared. */
+/** One way to start a job. Flat, so that it can be compared shallowly. */
 export type Start = Readonly<{
   job: string;
   printer: string | null;
   spool: string | null;
-  /** Whether that spool has to be put in first. */
+  /** Whether the spool must be loaded first. */
   load: boolean;
-  /** Whether nothing but what is on the plate is in the way. */
+  /** Whether the plate must be cleared first. */
   clear: boolean;
-  /** What else is in the way, in words; empty: nothing. */
+  /** The other obstacles as text; empty if there are none. */
   blocked: string;
 }>;
 
 type Queue = Readonly<{
-  /** Each job of which copies wait, in the order of the queue. */
+  /** Jobs with waiting copies, in queue order. */
   waiting: ReadonlyMap<string, Waiting>;
   order: readonly string[];
   next: ReadonlyMap<string, Next>;
 }>;
 type Next = Readonly<{ offer: Offer; count: number }>;
 
-/** What passes by itself or with a hand: a job that waits for no more than this is next. */
+/** Temporary obstacles. A job blocked only by these can still be next. */
 const PASSING: ReadonlySet<Misfit['code']> = new Set(['busy', 'plate', 'maintenance']);
 
 const queueOf = perObject((shop: Shop): Queue => {
@@ -39,7 +39,7 @@ const queueOf = perObject((shop: Shop): Queue => {
 type Offer = Readonly<{ job: string; place: Place | null; printer: string; reasons: readonly Misfit[] }>;
 
 /**
- * For each printer what it could print next, and how many jobs wait for it. That is what it was dealt, else the first job
+ * Returns each printer's next job and waiting count. The next job is the one assigned to it, else the first
  * that could start there, else the first that names it.
  */
 function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, Waiting>): ReadonlyMap<string, Next> {
@@ -71,7 +71,7 @@ function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, Waiting>): Readonly
   return found;
 }
 
-// Words are made for what is shown alone: a thousand jobs have two hundred thousand places.
+// Format on demand: a thousand jobs can have two hundred thousand placements.
 function startOf(words: Words, { job, place, printer, reasons }: Offer): Start {
   return place === null ? startNowhere(words, job, printer, reasons) : startAt(words, job, place);
 }
@@ -89,18 +89,18 @@ function startNowhere(words: Words, job: string, printer: string | null, reasons
   return { job, printer, spool: null, load: false, clear: false, blocked: listed(words, reasons) };
 }
 
-/** What a printer could print next; null where nothing waits for it. */
+/** Returns the printer's next job, or null if none is waiting. */
 export function nextOn(words: Words, shop: Shop, printer: string): Start | null {
   const next = queueOf(shop).next.get(printer);
   return next === undefined ? null : startOf(words, next.offer);
 }
 
-/** How many jobs wait that could be printed there, or name it. */
+/** Counts the waiting jobs that name or fit the printer. */
 export function countFor(shop: Shop, printer: string): number {
   return queueOf(shop).next.get(printer)?.count ?? 0;
 }
 
-/** The jobs that name a printer or could be printed there, in the order of the queue. */
+/** Returns the jobs that name or fit the printer, in queue order. */
 export function jobsFor(shop: Shop, printer: string): readonly string[] {
   const { waiting, order } = queueOf(shop);
   return order.filter((id) => {
@@ -111,7 +111,7 @@ export function jobsFor(shop: Shop, printer: string): readonly string[] {
   });
 }
 
-/** Where a job would best be started; null where none of its copies wait, or it is on hold. */
+/** Returns the best start option, or null if the job is held or has no waiting copies. */
 export function bestStart(words: Words, shop: Shop, job: string): Start | null {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return null;
@@ -121,51 +121,48 @@ export function bestStart(words: Words, shop: Shop, job: string): Start | null {
     : startAt(words, job, best);
 }
 
-/** Everywhere that a job would fit, the best first. */
+/** Returns all start options, best first. */
 export function startsOf(words: Words, shop: Shop, job: string): readonly Start[] {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return [];
   return found.places.map((place) => startAt(words, job, place));
 }
 
-/** The command that starts a job there. */
 export function startCommand({ job, printer, spool, clear, blocked }: Start) {
   return {
     type: 'job.start',
     id: job,
     ...(printer !== null && { printer }),
     ...(spool !== null && { spool }),
-    // Whoever presses a button that says so has looked.
+    // The button's label makes the operator confirm that the plate is clear.
     ...(clear && blocked === '' && { cleared: true }),
   } as const;
 }
 
-/** What the button that starts it says. */
 export function startLabel({ t }: Words, { clear, blocked }: Start): string {
   return clear && blocked === '' ? t('jobs.startClear') : t('jobs.start');
 }
 
-/** What is in the way of it; empty: nothing. */
+/** Formats all obstacles; empty if there are none. */
 export function obstacles(words: Words, { clear, blocked }: Start): string {
   const plate = clear ? misfitWords(words, { code: 'plate' }) : '';
   return [plate, blocked].filter((each) => each !== '').join(' · ');
 }
 
-/** Why it waits, with the printer that it waits for: `MK4S-1: printing`. */
+/** Formats the obstacles with their printer: `MK4S-1: printing`. */
 export function whyWaits(words: Words, start: Start): string {
   const why = obstacles(words, start);
   if (why === '' || start.printer === null) return why;
   return words.t('jobs.waitsFor', { printer: start.printer, why });
 }
 
-/** Where it can start at once, as far as the job itself leaves that open; empty where it does not, or it cannot. */
+/** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
 export function whereFits({ printer, spool, clear, blocked }: Start, job: Job): string {
   if (clear || blocked !== '' || printer === null) return '';
   const open = [job.printer === null ? printer : '', job.spool === null ? (spool ?? '') : ''];
   return open.filter((id) => id !== '').join(' · ');
 }
 
-/** The prints of a job that run now. */
 export function runningPrints({ prints, printers }: Pick<Shop, 'prints' | 'printers'>, job: Job) {
   if (job.running === 0) return [];
   return [...printers.values()].flatMap(({ print }: Printer) => {

@@ -49,7 +49,7 @@ function print(id: string, on: string, endedAt: number | null): Print {
 
 const byIds = <T extends { id: string }>(...rows: T[]) => new Map(rows.map((row) => [row.id, row]));
 
-it('shows what prints, then the queue from its head, then what is over from its end', () => {
+it("lists running jobs, then the queue in order, then closed jobs newest first", () => {
   const jobs = byIds(
     job('D1', 'Done', 1),
     job('Q2', 'Queued', 5),
@@ -65,7 +65,7 @@ it('shows what prints, then the queue from its head, then what is over from its 
   ]);
 });
 
-it('counts a printer as free since its own last print ended, or since it came', () => {
+it("counts a printer as idle since its last print ended or it was added", () => {
   const prints = byIds(print('a', 'P', 20), print('b', 'P', 30), print('c', 'Q', 99), print('d', 'P', null));
   expect(freeSince(prints, printer)).toBe(30);
   expect(freeSince(prints, { ...printer, id: 'New' })).toBe(7);
@@ -80,7 +80,7 @@ it('counts printers that could start now', () => {
   expect(freePrinters(printers)).toBe(1);
 });
 
-it('sums up the spools in use, and counts those with little left', () => {
+it("totals the active spools and counts those running low", () => {
   const spools = byIds(
     spool,
     { ...spool, id: 'T', remainingMg: 900_000 },

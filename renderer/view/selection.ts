@@ -1,14 +1,13 @@
-/** Which rows of a list are selected, and what clicks and keys make of that. Pure. */
+/** Immutable multi-row selection with ranges. */
 
 export type Selection = Readonly<{
   ids: ReadonlySet<string>;
-  /** The row that was last selected or unselected: ranges begin there. */
+  /** The last toggled row, where ranges start. */
   anchor: string | null;
 }>;
 
 export const NOTHING: Selection = { ids: new Set(), anchor: null };
 
-/** Selects the row, or no longer. */
 export function toggled({ ids }: Selection, id: string): Selection {
   const next = new Set(ids);
   if (!next.delete(id)) next.add(id);
@@ -16,8 +15,8 @@ export function toggled({ ids }: Selection, id: string): Selection {
 }
 
 /**
- * Makes all rows from the anchor to this one what the anchor is, selected or not.
- * @param order ids of the rows, from the top
+ * Gives every row from the anchor to `id` the anchor's selection state.
+ * @param order row ids in display order
  */
 export function rangeTo(selection: Selection, id: string, order: readonly string[]): Selection {
   const { ids, anchor } = selection;
@@ -32,12 +31,12 @@ export function rangeTo(selection: Selection, id: string, order: readonly string
   return { ids: next, anchor };
 }
 
-/** With all of these rows, beside what was selected before. */
+/** Adds these rows to the selection. */
 export function withAll({ ids, anchor }: Selection, order: readonly string[]): Selection {
   return { ids: new Set([...ids, ...order]), anchor };
 }
 
-/** Without any of these rows. */
+/** Removes these rows from the selection. */
 export function withoutAll({ ids, anchor }: Selection, order: readonly string[]): Selection {
   const gone = new Set(order);
   return { ids: new Set([...ids].filter((id) => !gone.has(id))), anchor };

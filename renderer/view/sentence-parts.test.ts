@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { sentenceParts } from './sentence-parts.ts';
 
-describe('a sentence', () => {
+describe("splitAtIds", () => {
   it.each([
     ['cancelled job J-0059', ['J-0059']],
     ['is printing on K1-Max. Stop it first.', ['K1-Max']],
     ['S-0025, S-0026 und MK4S-1: fertig', ['S-0025', 'S-0026', 'MK4S-1']],
     ['X1C-1', ['X1C-1']],
-  ])('%s breaks within none of its ids', (sentence, ids) => {
+  ])("finds the ids in: %s", (sentence, ids) => {
     const parts = sentenceParts(sentence);
     expect(parts.filter((_, n) => n % 2 === 1)).toEqual(ids);
     expect(parts.join('')).toBe(sentence);
@@ -20,7 +20,7 @@ describe('a sentence', () => {
     'for PA6-CF-low-warp',
     '127.0.0.1-2',
     'the invitation PR1-7KQ4M-XW3TD',
-  ])('%s has none', (sentence) => {
+  ])("finds no ids in: %s", (sentence) => {
     expect(sentenceParts(sentence)).toEqual([sentence]);
   });
 });

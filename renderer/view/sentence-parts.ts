@@ -1,7 +1,13 @@
-/** An id as the shop gives them, or a short name with a number: `J-0059`, `MK4S-1`, `K1-Max`. No part of a file's name. */
+/**
+ * Matches a generated id or a short name with a digit (`J-0059`, `MK4S-1`, `K1-Max`), but not part of a file
+ * name.
+ */
 const ID = /(?<![\p{L}\d_.-])((?=[\p{L}-]*\d)[\p{L}\d]{1,8}-[\p{L}\d]{1,8})(?![\p{L}\d_-]|\.[\p{L}\d])/u;
 
-/** A sentence in parts of which every second one is an id, in which no line may end; joined, they are the sentence. */
+/**
+ * Splits text so that the odd-indexed parts are ids, which must not wrap. Joining the parts restores the
+ * text.
+ */
 export function sentenceParts(sentence: string): readonly string[] {
   return sentence.split(ID);
 }

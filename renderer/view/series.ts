@@ -1,15 +1,15 @@
-/** Values over time, as a line. Pure. */
+/** Plots a time series as an SVG path. */
 
-/** At even steps, the newest last; null where nothing is known. */
+/** Evenly spaced samples, newest last; null for a missing sample. */
 export type Series = readonly (number | null)[];
 
-/** Room for a line: its size in pixels, how many values fill its width, and which value its height. */
+/** The size in pixels, the number of samples across (`points`) and the y-axis maximum (`most`). */
 export type Plot = Readonly<{ width: number; height: number; points: number; most: number }>;
 
-/** What is left free all round, for the width of the line. */
+/** Leaves room for the stroke width. */
 export const EDGE = 1.5;
 
-/** Of an SVG path that ends at the right: zero is at the bottom, and where nothing is known there is a gap. */
+/** Returns right-aligned path data, with zero at the bottom and gaps for missing samples. */
 export function seriesPath(series: Series, { width, height, points, most }: Plot): string {
   const x = (n: number) => round(EDGE + ((n + points - series.length) * (width - 2 * EDGE)) / (points - 1));
   const y = (value: number) => round(height - EDGE - (value * (height - 2 * EDGE)) / most);
@@ -17,7 +17,7 @@ export function seriesPath(series: Series, { width, height, points, most }: Plot
     .map((value, n) => {
       if (value === null) return '';
       const before = series[n - 1] ?? null;
-      // A point alone is drawn as one, by its round end.
+      // The round line cap draws an isolated sample as a dot.
       return before === null ? `M${x(n)} ${y(value)}h0` : `L${x(n)} ${y(value)}`;
     })
     .join('');
@@ -25,10 +25,10 @@ export function seriesPath(series: Series, { width, height, points, most }: Plot
 
 const round = (value: number) => Math.round(value * 10) / 10;
 
-/** Its greatest value; 0 where it has none. */
+/** Returns 0 for an empty series. */
 export const mostOf = (series: Series): number => Math.max(0, ...series.map((value) => value ?? 0));
 
-/** The top of an axis that has room for this value, which is above zero: 1, 2 or 5 times a power of ten. */
+/** Rounds a positive value up to 1, 2 or 5 times a power of ten. */
 export function axisTop(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value));
   return power * ([1, 2, 5].find((times) => times * power >= value) ?? 10);

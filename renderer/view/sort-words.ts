@@ -1,4 +1,4 @@
-/** What is said while somebody sorts the queue by hand. */
+/** Screen reader announcements for reordering the queue. */
 import type { Job } from '../../shared/domain/model.ts';
 import type { Words } from '../../shared/words/words.ts';
 import { priorityWords } from './job-words.ts';
@@ -16,7 +16,7 @@ export const pickedUpWords = (words: Words, queue: readonly Job[], id: string): 
 export const givenUpWords = (words: Words, queue: readonly Job[], id: string): string =>
   words.t('jobs.sort.givenUp', places(words, queue, id));
 
-/** Where it would stand, and what that would make of it. */
+/** Describes the position under the drag and the side effects of dropping there. */
 export function overWords(words: Words, queue: readonly Job[], id: string, over: string): string {
   const { t } = words;
   const move = dropOn(queue, id, over);
@@ -30,7 +30,7 @@ export function overWords(words: Words, queue: readonly Job[], id: string, over:
   return [where, ...consequenceWords(words, consequenceOf(queue, move))].join(' ');
 }
 
-/** Where it stands now, and what that makes of it. */
+/** Describes the final position and its side effects. */
 export function putDownWords(words: Words, queue: readonly Job[], id: string, over: string | null): string {
   const move = over === null ? null : dropOn(queue, id, over);
   if (move === null) return words.t('jobs.sort.putBack', places(words, queue, id));
@@ -38,7 +38,7 @@ export function putDownWords(words: Words, queue: readonly Job[], id: string, ov
   return [said, ...consequenceWords(words, consequenceOf(queue, move))].join(' ');
 }
 
-/** Whole sentences. */
+/** Returns one sentence per side effect. */
 function consequenceWords(words: Words, { priority, asIfDue }: Consequence): readonly string[] {
   const becomes =
     priority === null ? [] : [words.t('jobs.sort.becomes', { priority: priorityWords(words, priority) })];

@@ -14,7 +14,7 @@ import { consequenceOf, dropOn, moved, movesOf } from './sorting.ts';
 const ids = (queue: readonly Job[]) => queue.map(({ id }) => id).join(' ');
 const DUE = Date.UTC(2026, 10, 30, 12);
 
-/** High: J-1, J-2 (the second due); normal: J-3, J-4. */
+/** High priority: J-1 (with a due date) and J-2. Normal: J-3 and J-4. */
 const QUEUE = [
   aJob({ id: 'J-1', priority: 1, dueAt: DUE, orderDueAt: DUE, rank: 9 }),
   aJob({ id: 'J-2', priority: 1, rank: 1 }),
@@ -22,23 +22,23 @@ const QUEUE = [
   aJob({ id: 'J-4', rank: 3 }),
 ];
 
-describe('a job that is dragged', () => {
-  it('upwards goes in front of the one that it is dropped on, downwards behind it', () => {
+describe("a dragged job", () => {
+  it("lands before the target when dragged up, and after it when dragged down", () => {
     expect(dropOn(QUEUE, 'J-4', 'J-2')).toEqual({ id: 'J-4', before: 'J-2' });
     expect(dropOn(QUEUE, 'J-1', 'J-2')).toEqual({ id: 'J-1', before: 'J-3' });
     expect(dropOn(QUEUE, 'J-3', 'J-4')).toEqual({ id: 'J-3', before: null });
   });
 
-  it('goes nowhere where it is, where nothing is, and behind a lower priority', () => {
+  it("does not move onto itself, a missing job or past a lower priority", () => {
     expect(dropOn(QUEUE, 'J-4', 'J-4')).toBeNull();
     expect(dropOn(QUEUE, 'J-4', 'gone')).toBeNull();
     expect(dropOn(QUEUE, 'gone', 'J-4')).toBeNull();
-    // Behind all of its priority is where it is.
+    // It is already last in its priority.
     expect(dropOn(QUEUE, 'J-2', 'J-4')).toBeNull();
     expect(dropOn(QUEUE, 'J-1', 'J-4')).toEqual({ id: 'J-1', before: null });
   });
 
-  it('takes the priority of the one behind it, and its place among due dates', () => {
+  it("inherits the priority and sort date of the next job", () => {
     expect(consequenceOf(QUEUE, { id: 'J-4', before: 'J-2' })).toEqual({ priority: 1, asIfDue: null });
     expect(consequenceOf(QUEUE, { id: 'J-4', before: 'J-1' })).toEqual({
       priority: 1,
@@ -52,7 +52,7 @@ describe('a job that is dragged', () => {
   });
 });
 
-it('is shown at once where the rules put it', () => {
+it("predicts the same order as the state machine", () => {
   const jobs = fc.uniqueArray(
     fc.record({
       id: fc.integer({ min: 1, max: 30 }).map((n) => `J-${n}`),
@@ -85,27 +85,27 @@ it('is shown at once where the rules put it', () => {
   );
 });
 
-it('a job can be moved in front of another, or behind all of its priority', () => {
+it("offers moves before another job or to the end of the priority", () => {
   const jobs = ['J-1', 'J-2', 'J-3'].map((id, rank) => aJob({ id, rank }));
   const queue = [...jobs, aJob({ id: 'J-4', priority: -1 })];
   expect(movesOf(queue, 'J-1')).toEqual({ down: 'J-3', bottom: null });
   expect(movesOf(queue, 'J-2')).toEqual({ top: 'J-1', up: 'J-1', down: 'J-4' });
-  // Behind one of a lower priority there is no place for it.
+  // A job cannot move below one of lower priority.
   expect(movesOf(queue, 'J-3')).toEqual({ top: 'J-1', up: 'J-2' });
   expect(movesOf(queue, 'J-4')).toEqual({ top: 'J-1', up: 'J-3' });
   expect(movesOf(queue, 'gone')).toEqual({});
   expect(movesOf(jobs.slice(0, 2), 'J-1')).toEqual({ down: null });
 });
 
-it('a move of what is gone, or in front of what is, shows the queue as it is', () => {
+it("ignores a move that refers to a missing job", () => {
   expect(moved(QUEUE, { id: 'gone', before: 'J-1' })).toBe(QUEUE);
   expect(moved(QUEUE, { id: 'J-4', before: 'gone' })).toBe(QUEUE);
 });
 
-describe('what is said', () => {
+describe("announcements", () => {
   const german = createWords({ language: 'de', locale: 'de' });
 
-  it('is where the job is, and where it would be', () => {
+  it("give the current and target positions", () => {
     expect(pickedUpWords(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, position 3 of 4.');
     expect(overWords(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\. /);
     expect(overWords(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
@@ -115,7 +115,7 @@ describe('what is said', () => {
     );
   });
 
-  it('is the truth about priorities and due dates', () => {
+  it("describe changes to the priority and sort date", () => {
     expect(putDownWords(ENGLISH, QUEUE, 'J-4', 'J-2')).toBe(
       'Job J-4 dropped at position 2 of 4. Priority changes to High.',
     );

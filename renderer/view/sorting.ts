@@ -1,13 +1,13 @@
-/** The queue while somebody sorts it by hand: where a job would stand, and what that makes of it. */
+/** Predicts the result of manually reordering the queue. */
 import type { Job } from '../../shared/domain/model.ts';
 import { inQueueOrder } from '../../shared/domain/queue.ts';
 
-/** In front of which job one goes; null: behind all of its priority. */
+/** Moves job `id` in front of `before`; null moves it to the end of its priority. */
 export type Move = Readonly<{ id: string; before: string | null }>;
 
 /**
- * The queue as it is once a job was moved by the rule of `shared/domain/queue.ts`.
- * @param queue in its order
+ * Returns the queue after a move, mirroring the `job.move` command.
+ * @param queue in queue order
  */
 export function moved(queue: readonly Job[], move: Move): readonly Job[] {
   const { id, before } = move;
@@ -25,16 +25,16 @@ export function moved(queue: readonly Job[], move: Move): readonly Job[] {
   return [...others.slice(0, at), there, ...others.slice(at)];
 }
 
-/** Behind all of its priority. */
+/** Returns the index after the last job of the same priority, or -1. */
 function endOf(others: readonly Job[], { priority }: Job): number {
   const last = others.findLastIndex((each) => each.priority === priority);
   return last < 0 ? -1 : last + 1;
 }
 
 /**
- * The move that puts a job where another one stands, as dragging does: in front of it coming from behind, else behind it.
- * Null where that changes nothing.
- * @param queue in its order
+ * Returns the move for a drop on `over`: before it when dragging up, after it when dragging down. Returns
+ * null if nothing would change.
+ * @param queue in queue order
  */
 export function dropOn(queue: readonly Job[], id: string, over: string): Move | null {
   const [from, to] = [id, over].map((each) => queue.findIndex((job) => job.id === each));
@@ -44,17 +44,17 @@ export function dropOn(queue: readonly Job[], id: string, over: string): Move | 
   return placeOf(moved(queue, move), id) === from ? null : move;
 }
 
-/** From 0. */
+/** Zero-based. */
 export const placeOf = (queue: readonly Job[], id: string): number => queue.findIndex((job) => job.id === id);
 
 export type Consequence = Readonly<{
-  /** The priority that it takes from the job that it is put in front of; null: its own. */
+  /** The priority inherited from the next job; null if unchanged. */
   priority: number | null;
-  /** The due date that it is sorted by from then on, where that becomes another one, and its own; null: none. */
+  /** The new sort date (`at`) and the job's real due date (`own`); null if the sort date is unchanged. */
   asIfDue: Readonly<{ at: number | null; own: number | null }> | null;
 }>;
 
-/** What a move makes of a job, apart from its place. */
+/** Returns a move's side effects on the job. */
 export function consequenceOf(queue: readonly Job[], { id, before }: Move): Consequence {
   const job = queue.find((each) => each.id === id);
   const others = queue.filter((each) => each.id !== id);
@@ -63,7 +63,7 @@ export function consequenceOf(queue: readonly Job[], { id, before }: Move): Cons
       ? others.findLast(({ priority }) => priority === job?.priority)
       : others.find((each) => each.id === before);
   if (job === undefined || beside === undefined) return { priority: null, asIfDue: null };
-  // Behind all of its priority it may stand already.
+  // The job may already be last in its priority.
   const stays = before === null && inQueueOrder(beside, job) < 0;
   return {
     priority: beside.priority === job.priority ? null : beside.priority,
@@ -71,13 +71,10 @@ export function consequenceOf(queue: readonly Job[], { id, before }: Move): Cons
   };
 }
 
-/** In front of which job (null: behind all) a job goes that is moved; a move that there is none of is left out. */
+/** The `before` target of each available move (null: the end of its priority). */
 export type Moves = Readonly<{ top?: string; up?: string; down?: string | null; bottom?: null }>;
 
-/**
- * Where a job can be moved.
- * @param queue in its order
- */
+/** @param queue in queue order */
 export function movesOf(queue: readonly Job[], id: string): Moves {
   const at = placeOf(queue, id);
   if (at < 0) return {};

@@ -21,13 +21,13 @@ const list = (filter: Partial<SpoolFilter>, column: Column = 'product', descendi
     ({ spool }) => spool.id,
   );
 
-describe('the list of all spools', () => {
-  it('is by material, product and id, without what is out of use', () => {
+describe("spoolList", () => {
+  it("sorts by material, product and id, and hides retired spools", () => {
     expect(list({})).toEqual(['S-2', 'S-4', 'S-9', 'S-10']);
     expect(list({ retired: true })).toEqual(['S-2', 'S-3', 'S-4', 'S-9', 'S-10']);
   });
 
-  it('is searched for words of spool, product and place, and for a colour or its value', () => {
+  it("searches spool, product, location, colour name and hex value", () => {
     expect(list({ search: 'black pla' })).toEqual(['S-9', 'S-10']);
     expect(list({ search: '#2A2A' })).toEqual(['S-9', 'S-10']);
     expect(list({ search: 'TEAL xl' })).toEqual(['S-2', 'S-4']);
@@ -35,7 +35,7 @@ describe('the list of all spools', () => {
     expect(list({ search: 'no such' })).toEqual([]);
   });
 
-  it('is cut down to a material, to shelves or printers, and to what is little', () => {
+  it("filters by material, location type and low stock", () => {
     expect(list({ material: 'PETG' })).toEqual(['S-2', 'S-4']);
     expect(list({ place: 'printer' })).toEqual(['S-2', 'S-4']);
     expect(list({ place: 'shelf' })).toEqual(['S-9', 'S-10']);
@@ -49,21 +49,21 @@ describe('the list of all spools', () => {
     ['place', ['S-10', 'S-4', 'S-2', 'S-9']],
     ['lot', ['S-9', 'S-4', 'S-2', 'S-10']],
     ['dried', ['S-2', 'S-9', 'S-4', 'S-10']],
-  ] as const)('is sorted by %s', (column, ids) => {
+  ] as const)("sorts by %s", (column, ids) => {
     expect(list({}, column)).toEqual(ids);
   });
 
-  it('has no column for what is written down of no spool', () => {
+  it("hides columns that are empty for every spool", () => {
     expect(unusedColumns(spools)).toEqual(['opened']);
     expect(unusedColumns(table(aSpool()))).toEqual(['lot', 'opened', 'dried']);
   });
 
-  it('the other way round still has at the end what nothing is known of', () => {
+  it("keeps empty values last in descending order", () => {
     expect(list({}, 'dried', true)).toEqual(['S-9', 'S-2', 'S-4', 'S-10']);
     expect(list({}, 'remaining', true)).toEqual(['S-4', 'S-2', 'S-10', 'S-9']);
   });
 
-  it('has a spool with what it and its product are now', () => {
+  it("reflects changes to the filament of a spool", () => {
     const later = table(aFilament({ id: 'F-1', colour: 'Night' }), ...[...filaments.values()].slice(1));
     const night = { ...everything, search: 'night' };
     const order = { column: 'id', descending: false } as const;
@@ -75,18 +75,18 @@ describe('the list of all spools', () => {
   });
 });
 
-it('sorts texts as people count, and letters with marks beside those without', () => {
+it("sorts text in natural order, ignoring diacritics", () => {
   const sorted = ['S-10', 'Öl', 'S-9', 'ozean', 's-1'].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   expect(sorted).toEqual(['Öl', 'ozean', 's-1', 'S-9', 'S-10']);
 });
 
-it('a column that is chosen again turns the order round', () => {
+it("reverses the order when the same column is chosen again", () => {
   const first = orderAfter({ column: 'id', descending: true }, 'free');
   expect(first).toEqual({ column: 'free', descending: false });
   expect(orderAfter(first, 'free')).toEqual({ column: 'free', descending: true });
 });
 
-it('what is selected stands in the order of the list, with what it hides behind, and without what is gone', () => {
+it("returns selected ids in list order, with hidden ones last and missing ones dropped", () => {
   const ids = new Set(['S-10', 'S-3', 'S-2', 'S-GONE']);
   expect(selectedIds(ids, spools, ['S-2', 'S-4', 'S-9', 'S-10'])).toEqual({
     all: ['S-2', 'S-10', 'S-3'],

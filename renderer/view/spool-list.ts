@@ -1,10 +1,10 @@
-/** All spools as one list: filtered, and sorted by a column. Quick enough for every keystroke with thousands of them. */
+/** Filters and sorts the spool list. Fast enough to run on every keystroke with thousands of spools. */
 import { productName } from '../../shared/contract/words.ts';
 import type { Filament, Shop, Spool } from '../../shared/domain/model.ts';
 import { freeMg, markOf } from './filaments.ts';
 import { perObject } from './memo.ts';
 
-/** A spool with its product; `product` is undefined only while the two tables disagree. */
+/** `filament` is undefined only while the two tables are inconsistent. */
 export type SpoolEntry = Readonly<{ spool: Spool; filament: Filament | undefined }>;
 
 export const COLUMNS = [
@@ -19,10 +19,10 @@ export const COLUMNS = [
   'note',
 ] as const;
 export type Column = (typeof COLUMNS)[number];
-/** Columns of what many shops never write down. */
+/** Columns that many shops never fill in. */
 const OFTEN_UNKNOWN = ['lot', 'opened', 'dried'] as const satisfies readonly Column[];
 
-/** Those of them that would be empty for every spool of the shop. */
+/** The optional columns that are empty for every spool. */
 export const unusedColumns = perObject((spools: Shop['spools']): readonly Column[] => {
   const all = [...spools.values()];
   const isKnown = {
@@ -37,20 +37,20 @@ export type SpoolOrder = Readonly<{ column: Column; descending: boolean }>;
 
 export const PLACES = ['shelf', 'printer'] as const;
 export type SpoolFilter = Readonly<{
-  /** Words that all have to be found, in whatever order and letter case. */
+  /** Terms that must all match, in any order and ignoring case. */
   search: string;
   /** Empty for any. */
   material: string;
   place: '' | (typeof PLACES)[number];
-  /** Only those with a mark: short, empty or low. */
+  /** Only spools with a warning: short, empty or low. */
   little: boolean;
   retired: boolean;
 }>;
 
-/** What is looked through and compared, made once for each spool and its product. */
+/** Search text and sort keys, cached per spool and filament. */
 type Known = SpoolEntry & Readonly<{ text: string; keys: Readonly<Record<Column, string | number | null>> }>;
 
-/** Text that sorts as people count, by code unit: `S-9` before `S-10`, `Ä` beside `A`. */
+/** Returns a key whose code unit order is natural order: `S-9` before `S-10`, `Ä` with `A`. */
 export function sortKey(text: string): string {
   return text
     .normalize('NFKD')
@@ -95,7 +95,7 @@ function placeKey({ printer, slot, location }: Spool): string | null {
   return location === '' ? null : `0${sortKey(location)}`;
 }
 
-/** By product and id, which is the order where a column has nothing to say. */
+/** Sorted by product and id, which breaks ties in every column. */
 const inOrder = perObject((spools: Shop['spools']) =>
   perObject((filaments: Shop['filaments']): readonly Known[] =>
     [...spools.values()]
@@ -111,7 +111,7 @@ function compare(a: string | number | null, b: string | number | null): number {
   return a < b ? -1 : 1;
 }
 
-/** Those that the filter lets through, in the order that was asked for. What a column knows nothing of comes last. */
+/** Returns the matching spools in the given order. Empty values always sort last. */
 export function spoolList(
   { spools, filaments }: Pick<Shop, 'spools' | 'filaments'>,
   filter: SpoolFilter,
@@ -136,21 +136,21 @@ function passes({ search, material, place, little, retired }: SpoolFilter) {
     words.every((word) => text.includes(word));
 }
 
-/** The next order when somebody chooses a column: the other way round where it is that one already. */
+/** Returns the order after a click on a column. Clicking the current column reverses it. */
 export function orderAfter(order: SpoolOrder, column: Column): SpoolOrder {
   return order.column === column ? { column, descending: !order.descending } : { column, descending: false };
 }
 
 export type Selected = Readonly<{
-  /** Ids in the order of the list; those that it does not show at the end. */
+  /** Ids in list order, followed by the hidden ones. */
   all: readonly string[];
   usable: readonly string[];
   retired: readonly string[];
-  /** How many the list does not show. */
+  /** The number of selected spools hidden by the filter. */
   hidden: number;
 }>;
 
-/** What is selected and still there. `shown` are the ids of the list, in its order. */
+/** Returns the selected spools that still exist. `shown` holds the visible ids in order. */
 export function selectedIds(
   ids: ReadonlySet<string>,
   spools: Shop['spools'],

@@ -6,10 +6,10 @@ const all = { back: ['3', '2', '1'], refused: [], unknown: [], stopped: null };
 const lost = (...unknown: string[]) => ({ ...all, back: ['3'], unknown });
 const changed = { code: 'changedSince', params: { kind: 'spool', id: 'S-2' } } as const;
 
-describe('what was not taken back', () => {
-  it('is nothing where all was', () => expect(leftWords(ENGLISH, all, 3)).toBeNull());
+describe("formatUndoFailure", () => {
+  it("returns null if everything was undone", () => expect(leftWords(ENGLISH, all, 3)).toBeNull());
 
-  it('is told apart from that of which it is not known', () => {
+  it("distinguishes refused from unconfirmed undos", () => {
     expect(leftWords(ENGLISH, lost('2', '1'), 3)).toBe('Undo could not be confirmed for 2 of 3 changes.');
     const text = leftWords(ENGLISH, { ...lost('1'), refused: [changed] }, 3);
     expect(text).toMatch(
@@ -17,12 +17,12 @@ describe('what was not taken back', () => {
     );
   });
 
-  it('counts what was not asked for any more', () =>
+  it("counts activities that were never sent", () =>
     expect(leftWords(ENGLISH, lost('2'), 60)).toMatch(
       /^58 of 60 changes were not undone\. Undo could not be confirmed for 1 of 60 changes/,
     ));
 
-  it('is said in German', () => {
+  it("formats in German", () => {
     const german = createWords({ language: 'de', locale: 'de' });
     expect(leftWords(german, lost('2'), 2)).toBe(
       'Ob 1 von 2 Änderungen rückgängig gemacht wurde, ist nicht bekannt.',
@@ -30,7 +30,7 @@ describe('what was not taken back', () => {
   });
 });
 
-it('a new record is not deleted when it is taken back, and what becomes of it is said before', () => {
+it("explains that undoing a create retires or cancels the record", () => {
   expect(removalWords(ENGLISH, 'spool.create')).toBe('Undo retires it; you can restore it later.');
   expect(removalWords(ENGLISH, 'job.repeat')).toBe('Undo cancels it.');
   expect(removalWords(ENGLISH, 'spool.weigh')).toBeNull();

@@ -1,10 +1,12 @@
-/** What is said of taking back: what it does to a new record, and where not all of it was done. */
+/** Formats undo hints and failures. */
 import { sentence } from '../../shared/contract/words.ts';
 import type { Words } from '../../shared/words/words.ts';
 import type { TakenBack } from '../store/take-back.ts';
 import { outcomeWords } from './outcome.ts';
 
-/** What was not taken back, and why, and of how many that is not known; null: all of it was. @param all how many */
+/**
+ * Describes the activities that were not undone or are unconfirmed. Returns null if all `total` were undone.
+ */
 export function leftWords(words: Words, taken: TakenBack, all: number): string | null {
   const { back, refused, unknown, stopped } = taken;
   const { t, number } = words;
@@ -27,7 +29,10 @@ export function leftWords(words: Words, taken: TakenBack, all: number): string |
   return said.length === 0 ? null : said.join(' ');
 }
 
-/** What becomes of what was added once that is taken back, for no record is ever deleted; null: nothing was. */
+/**
+ * Explains what undo does to a new record, since records are never deleted. Returns null if the action
+ * created nothing.
+ */
 export function removalWords({ t }: Words, action: string): string | null {
   if (action === 'member.admit') return t('shell.toasts.removes');
   if (action === 'job.create' || action === 'job.repeat') return t('shell.toasts.cancels');

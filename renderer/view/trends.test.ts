@@ -15,8 +15,8 @@ function after(...told: readonly Told[]) {
 }
 const holding = (megabytes: number) => ({ residentBytes: megabytes * MEGABYTE });
 
-describe('the trends of a workstation', () => {
-  it('have its median times, its longest delay, its longest queue, and its memory', () => {
+describe("trends", () => {
+  it("record median latencies, the longest delay, the longest queue and memory", () => {
     const quickness = { write: { medianMs: 4, worstMs: 90 }, disk: null, delayMs: 12 };
     const waiting = { answer: 1, append: 2, disk: 4, apply: 8 };
     expect(after([0, { quickness, waiting, ...holding(80) }]).samples).toEqual([
@@ -24,12 +24,12 @@ describe('the trends of a workstation', () => {
     ]);
   });
 
-  it('take one sample a step, however often it tells', () => {
+  it("take one sample per step, however often health is reported", () => {
     const trends = after([0, holding(1)], [STEP_MS - 1, holding(2)], [STEP_MS, holding(3)]);
     expect(seriesOf(trends, 'memory', 0)).toEqual([1, 3]);
   });
 
-  it('tell changes a second by the time that has passed', () => {
+  it("compute the change rate from the elapsed time", () => {
     const trends = after(
       [0, { appliedIndex: 100 }],
       [2_500, { appliedIndex: 150 }],
@@ -38,7 +38,7 @@ describe('the trends of a workstation', () => {
     expect(seriesOf(trends, 'rate', 0)).toEqual([null, 20, 0]);
   });
 
-  it('tell none across a gap, nor where it has fewer than before', () => {
+  it("have no rate across a gap or if the index decreases", () => {
     const trends = after(
       [0, { appliedIndex: 1 }],
       [2 * STEP_MS, { appliedIndex: 9 }],
@@ -47,7 +47,7 @@ describe('the trends of a workstation', () => {
     expect(seriesOf(trends, 'rate', 0)).toEqual([null, null, null, null]);
   });
 
-  it('have a gap for as long as it told nothing, and forget what is older than five minutes', () => {
+  it("leave gaps for missing reports and keep five minutes", () => {
     expect(seriesOf(after([0, holding(1)], [3 * STEP_MS, holding(2)]), 'memory', 0)).toEqual([
       1,
       null,
@@ -59,24 +59,24 @@ describe('the trends of a workstation', () => {
     expect(memory).toEqual([...Array<null>(STEPS - 1).fill(null), 2]);
   });
 
-  it('end in a gap once it has fallen silent', () => {
+  it("end in a gap once reports stop", () => {
     const trends = after([0, holding(1)]);
     expect(seriesOf(trends, 'memory', STEP_MS)).toEqual([1]);
     expect(seriesOf(trends, 'memory', 3 * STEP_MS)).toEqual([1, null, null]);
   });
 
-  it('tell no changes a second of what came all at once', () => {
+  it("have no rate for reports that arrive in a burst", () => {
     const trends = after([STEP_MS - 1, { appliedIndex: 1 }], [STEP_MS, { appliedIndex: 900 }]);
     expect(seriesOf(trends, 'rate', 0)).toEqual([null, null]);
   });
 
-  it('begin anew in another shop, and are none without one', () => {
+  it("reset when the shop changes or is left", () => {
     const trends = after([0, holding(1)], [STEP_MS, { ...holding(2), clusterId: 'another' }]);
     expect(seriesOf(trends, 'memory', 0)).toEqual([2]);
     expect(withHealth(trends, { ...aHealth(), mode: 'noShop' }, 2 * STEP_MS)).toEqual(NO_TRENDS);
   });
 
-  it('go on where the clock is set back', () => {
+  it("continue after the clock is set back", () => {
     const trends = after([3_600_000, holding(1)], [0, holding(2)], [STEP_MS, holding(3)]);
     expect(seriesOf(trends, 'memory', 0)).toEqual([1, null, 2, 3]);
   });

@@ -1,32 +1,32 @@
-/** How this workstation did in the last minutes, from what it told of its health meanwhile. Pure. */
+/** Builds recent performance history from this workstation's health reports. */
 import type { Health } from '../../shared/contract/health.ts';
 import type { Series } from './series.ts';
 
-/** A workstation tells its health at least once a second, so none of these steps goes without. */
+/** Health is reported at least once a second, so every step gets a sample. */
 export const STEP_MS = 2_000;
 /** Five minutes. */
 export const STEPS = 150;
 export const MEGABYTE = 1024 * 1024;
 
 type Sample = Readonly<{
-  /** Entries applied a second, since the step before. */
+  /** Entries applied per second since the previous step. */
   rate: number | null;
-  /** Medians in ms; null where there was nothing to time. */
+  /** Median latencies in ms; null if nothing was measured. */
   write: number | null;
   disk: number | null;
-  /** The longest in ms. */
+  /** The longest delay, in ms. */
   delay: number;
-  /** In the longest queue: one change may be in several. */
+  /** Length of the longest queue. Not a sum, because a change can be in several queues. */
   waiting: number;
-  /** Resident, in megabytes. */
+  /** Resident memory in megabytes. */
   memory: number;
 }>;
 export type Metric = keyof Sample;
 
 export type Trends = Readonly<{
-  /** One for each step, the newest last; null where nothing was told. */
+  /** One per step, newest last; null if there was no report. */
   samples: readonly (Sample | null)[];
-  /** When the newest was taken, in epoch ms; the applied index then, and of which shop. */
+  /** The newest sample's time (epoch ms), applied index and shop. */
   last: Readonly<{ at: number; index: number; clusterId: string }> | null;
 }>;
 
@@ -36,14 +36,17 @@ const stepOf = (at: number) => Math.floor(at / STEP_MS);
 
 const gapOf = (steps: number) => Array<null>(Math.min(Math.max(0, steps), STEPS)).fill(null);
 
-/** Takes in the first of each step, and gives the same trends for any further one. @param at epoch ms */
+/**
+ * Records the first report of each step and ignores the rest.
+ * @param at epoch ms
+ */
 export function withHealth(trends: Trends, { mode, details }: Health, at: number): Trends {
   if (mode === 'noShop') return NO_TRENDS;
   const { quickness, waiting, residentBytes, appliedIndex: index, clusterId } = details;
   const { samples, last } = trends.last?.clusterId === clusterId ? trends : NO_TRENDS;
   const steps = last === null ? 1 : stepOf(at) - stepOf(last.at);
   if (steps === 0) return trends;
-  // A page that stood still gets at once what was told over seconds.
+  // A suspended page receives several seconds of reports at once, which would inflate the rate.
   const followsOn = last !== null && steps === 1 && at - last.at >= STEP_MS / 2 && index >= last.index;
   const sample = {
     rate: followsOn ? ((index - last.index) * 1_000) / (at - last.at) : null,
@@ -58,11 +61,11 @@ export function withHealth(trends: Trends, { mode, details }: Health, at: number
   return { samples: [...samples, ...gap, sample].slice(-STEPS), last: { at, index, clusterId } };
 }
 
-/** For how many whole steps before `now`, in epoch ms, the workstation has told nothing. */
+/** Returns the number of whole steps without a report before `now` (epoch ms). */
 export const silentSteps = ({ last }: Trends, now: number): number =>
   last === null ? 0 : Math.max(0, stepOf(now) - stepOf(last.at) - 1);
 
-/** Up to `now`, in epoch ms: it ends in a gap where the workstation has fallen silent. */
+/** Returns a metric up to `now` (epoch ms), ending in a gap if reports have stopped. */
 export function seriesOf(trends: Trends, metric: Metric, now: number): Series {
   const told = trends.samples.map((sample) => sample?.[metric] ?? null);
   return [...told, ...gapOf(silentSteps(trends, now))].slice(-STEPS);

@@ -14,12 +14,12 @@ const FOUND: readonly Finding[] = [
   { code: 'diskLow', freeBytes: 50 * 1024 * 1024 },
 ];
 
-describe('the troubles of a shop', () => {
-  it.each(['well', 'degraded', 'alone', 'starting'] as const)('are none while it is %s', (mode) => {
+describe("selectAlerts", () => {
+  it.each(['well', 'degraded', 'alone', 'starting'] as const)("returns nothing while the shop is %s", (mode) => {
     expect(troublesOf(ENGLISH, aHealth({ mode }), 'connected')).toEqual([]);
   });
 
-  it('say who is waited for, and what to do there', () => {
+  it("names the missing workstations and what to do", () => {
     expect(troublesOf(ENGLISH, readingOnly, 'connected')).toEqual([
       {
         key: 'shop',
@@ -31,7 +31,7 @@ describe('the troubles of a shop', () => {
     ]);
   });
 
-  it('say that it takes a moment, where nobody has to do anything', () => {
+  it("asks the user to wait if no action is needed", () => {
     expect(troublesOf(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
       [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((each) => ({
         ...each,
@@ -40,12 +40,12 @@ describe('the troubles of a shop', () => {
     );
   });
 
-  it('offer to load another version of the page, and nothing where it would be lost', () => {
+  it("offers a reload when outdated, but not when disconnected", () => {
     expect(troublesOf(ENGLISH, readingOnly, 'outdated')).toMatchObject([{ way: 'reload' }]);
     expect(troublesOf(ENGLISH, readingOnly, 'lost')).toMatchObject([{ way: null }]);
   });
 
-  it('come with those of this workstation, the worst first, three at most', () => {
+  it("includes health warnings, worst first and at most three", () => {
     const keys = (...those: Parameters<typeof troublesOf>) => troublesOf(...those).map(({ key }) => key);
     const well = aHealth({ findings: [...FOUND] });
     expect(keys(ENGLISH, well, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
@@ -57,14 +57,14 @@ describe('the troubles of a shop', () => {
     expect(keys(ENGLISH, well, 'lost')).toEqual(['shop']);
   });
 
-  it('begin with a data folder that is gone', () => {
+  it("puts a missing data folder first", () => {
     const health = aHealth({ findings: [...FOUND, { code: 'folderGone' }] });
     const [first] = troublesOf(ENGLISH, health, 'connected');
     expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
     expect(first?.help).toContain('export everything');
   });
 
-  it('say once, with what to do, that the others have lost changes', () => {
+  it("reports once, with advice, that the other workstations lost changes", () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
     const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
     expect(told).toEqual([
@@ -81,13 +81,13 @@ describe('the troubles of a shop', () => {
       { code: 'disksHang' as const, names: ['Laser-PC'] },
       [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
     ],
-  ])('say once whose disk hangs: %j', (finding, expected) => {
+  ])("reports a stalled disk once: %j", (finding, expected) => {
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [finding] });
     const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
     expect(told).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
   });
 
-  it('say once that this workstation catches up, and where to work meanwhile', () => {
+  it("reports catching up once and suggests another workstation", () => {
     const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
     const told = troublesOf(ENGLISH, health, 'connected').map(({ sentence, help }) => `${sentence} ${help}`);
     expect(told).toEqual([
@@ -95,7 +95,7 @@ describe('the troubles of a shop', () => {
     ]);
   });
 
-  it('say where lost changes still are, and do not promise that the shop goes on by itself', () => {
+  it("says where lost changes still exist without promising recovery", () => {
     const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
     expect(troublesOf(ENGLISH, health, 'connected')).toMatchObject([
@@ -109,7 +109,7 @@ describe('the troubles of a shop', () => {
     ]);
   });
 
-  it('are told in German', () => {
+  it("formats in German", () => {
     const german = createWords({ language: 'de', locale: 'de' });
     expect(troublesOf(german, aHealth({ findings: [...FOUND] }), 'connected')[2]).toMatchObject({
       sentence: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',

@@ -1,4 +1,4 @@
-/** What concerns everybody on every screen as long as it lasts: what is wrong, and the way out of it. */
+/** An ongoing problem shown in the banner on every screen, with its remedy. */
 import type { Finding, Health } from '../../shared/contract/health.ts';
 import { findingWords, hasFinding, unhelpful, whoHelps } from '../../shared/contract/health-words.ts';
 import type { Words } from '../../shared/words/words.ts';
@@ -9,23 +9,23 @@ export type Trouble = Readonly<{
   key: string;
   tone: 'bad' | 'warn';
   sentence: string;
-  /** What somebody can do about it, where the sentence does not say so itself; empty for nothing. */
+  /** Advice, or empty if there is none beyond `sentence`. */
   help: string;
-  /** What leads there: loading the page anew, or the screen of the shop. */
+  /** The action offered: reload the page or open the shop screen. */
   way: 'reload' | 'shop' | null;
 }>;
 
-/** More than that is no notice any more; the screen of the shop has all. */
+/** The shop screen lists the rest. */
 const SHOWN = 3;
 
-/** The worse, the earlier. What is not here is read on the screen of the shop. */
+/** Worst first. Other warnings appear only on the shop screen. */
 const BAD: readonly Finding['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
 const URGENT: readonly Finding['code'][] = [...BAD, 'ownOlder', 'unreachable', 'clock'];
 
-/** The worst first, three at most. */
+/** Returns up to three alerts, worst first. */
 export function troublesOf(words: Words, health: Health | null, connection: Connection): readonly Trouble[] {
   const shop = ofShop(words, health, connection);
-  // What was found is of a workstation that is heard.
+  // Health warnings are stale while disconnected.
   const findings = connection === 'connected' ? (health?.findings ?? []) : [];
   const found = URGENT.flatMap((code) => findings.filter((finding) => finding.code === code)).map(
     (finding): Trouble => ({
@@ -51,7 +51,7 @@ function helpOf(words: Words, health: Health): string {
   if (hasFinding(health, 'forked')) return words.t('health.findings.forkedHelp');
   if (hasFinding(health, 'diskHangs')) return words.t('health.findings.diskHangsHelp');
   if (hasFinding(health, 'behind')) return words.t('health.findings.behindHelp');
-  // The sentence itself says what helps.
+  // The message already contains the advice.
   if (health.contradicted || health.mode !== 'readingOnly') return '';
   const names = whoHelps(words, health);
   if (names !== null) return words.t('health.help.switchOn', { names });

@@ -1,8 +1,8 @@
-/** Spools that are weighed one after the other: what is typed, and where somebody is among them. */
+/** The state of weighing several spools in turn. */
 
-/** What the dialog shows; texts, as the desk keeps them through a reload of the page. */
+/** Saved as draft values so that it survives a reload. */
 export type Weighing = Readonly<{
-  /** Which of the spools is on the scales, from 0; their number when all are done. */
+  /** Index of the current spool; equals the spool count when all are done. */
   at: number;
   weight: string;
   withReel: boolean;
@@ -11,7 +11,7 @@ export type Weighing = Readonly<{
 
 export const FIRST: Weighing = { at: 0, weight: '', withReel: false, weighed: 0 };
 
-/** On to another spool; how spools are weighed stays as it was. */
+/** Moves to another spool, keeping the reel setting. */
 export function goTo(weighing: Weighing, at: number, weighed = weighing.weighed): Weighing {
   return { ...weighing, at: Math.max(0, at), weight: '', weighed };
 }
@@ -20,7 +20,7 @@ export function asTexts({ at, weight, withReel, weighed }: Weighing): Readonly<R
   return { at: String(at), weight, withReel: withReel ? 'yes' : '', weighed: String(weighed) };
 }
 
-/** @param texts of `asTexts`, or none */
+/** @param values from `toDraftValues`, or empty */
 export function fromTexts(texts: Readonly<Record<string, string>>): Weighing {
   const { at = '0', weight = '', withReel = '', weighed = '0' } = texts;
   return { at: Number(at), weight, withReel: withReel === 'yes', weighed: Number(weighed) };

@@ -1,32 +1,32 @@
 /**
- * What can be done from anywhere, as data: the palette, the keys, the app's menu and its tray offer from this one list,
- * and the page (`renderer/shell/run-actions.ts`) says what each does. Their words are `actions.names` of the catalogue.
+ * The global actions offered by the command palette, keyboard shortcuts, app menu and tray. The renderer
+ * supplies the handlers; the labels are `actions.names` in the catalogue.
  */
 import { z } from 'zod';
 
-/** In the order in which lists show them. */
+/** In display order. */
 export const ACTION_GROUPS = ['add', 'records', 'go', 'look', 'help', 'app'] as const;
 export type ActionGroup = (typeof ACTION_GROUPS)[number];
 
 export const MENU_NAMES = ['file', 'edit', 'view', 'go', 'help'] as const;
 export type MenuName = (typeof MENU_NAMES)[number];
 
-/** A key with a modifier, as Electron writes it: `CmdOrCtrl+K`. */
+/** An Electron accelerator, such as `CmdOrCtrl+K`. */
 export type Chord = `CmdOrCtrl+${string}`;
 
 type Facts = Readonly<{
   group: ActionGroup;
-  /** Single keys, one after the other: `g p`. Whoever they are in the way of can switch them off (WCAG 2.1.4). */
+  /** A sequence of single keys, such as `g p`. Users can turn these off (WCAG 2.1.4). */
   keys?: string;
   chord?: Chord;
-  /** A browser has a use of its own for that chord: it is the app's only. */
+  /** The chord works only in the desktop app, because browsers reserve it. */
   chordInApp?: true;
   palette?: true;
   menu?: MenuName;
   tray?: true;
-  /** Done by the app around the page: it has the window, and can end. */
+  /** Handled by the main process instead of the page. */
   byApp?: true;
-  /** Can be done before the workstation belongs to a shop, too. */
+  /** Also available before the workstation has joined a shop. */
   withoutShop?: true;
 }>;
 
@@ -75,15 +75,15 @@ const FACTS = {
 } as const satisfies Readonly<Record<string, Facts>>;
 
 export type ActionId = keyof typeof FACTS;
-/** Those that the page carries out. */
+/** Actions handled by the page. */
 export type PageActionId = {
   [I in ActionId]: (typeof FACTS)[I] extends Readonly<{ byApp: true }> ? never : I;
 }[ActionId];
-/** Those that the tray offers. */
+/** Actions in the tray menu. */
 export type TrayActionId = {
   [I in ActionId]: (typeof FACTS)[I] extends Readonly<{ tray: true }> ? I : never;
 }[ActionId];
-/** Those that the page carries out where there is no shop yet. */
+/** Page actions available before joining a shop. */
 export type ShoplessActionId = {
   [I in PageActionId]: (typeof FACTS)[I] extends Readonly<{ withoutShop: true }> ? I : never;
 }[PageActionId];
@@ -93,7 +93,7 @@ export type PageAction = Facts & Readonly<{ id: PageActionId }>;
 
 export const ACTIONS: readonly Action[] = Object.entries(FACTS).map(([id, facts]) => ({
   ...(facts as Facts),
-  // `Object.entries` forgets what the keys are.
+  // `Object.entries` widens keys to `string`.
   id: id as ActionId,
 }));
 
@@ -101,7 +101,7 @@ const isOfPage = (action: Action): action is PageAction => action.byApp !== true
 
 export const PAGE_ACTIONS: readonly PageAction[] = ACTIONS.filter(isOfPage);
 
-/** Of a page's action, wherever it comes from. */
+/** Validates a page action id. */
 export const PageActionSchema = z.custom<PageActionId>((id) => PAGE_ACTIONS.some((each) => each.id === id));
 
 export const isShopless = (id: PageActionId): id is ShoplessActionId => 'withoutShop' in FACTS[id];

@@ -1,15 +1,15 @@
-/** Where a workstation listens, as people read and type it. */
+/** A workstation's listen address. */
 export type Address = Readonly<{ host: string; port: number }>;
 
-/** Where workstations listen for each other unless told otherwise. */
+/** Default port for peer connections. */
 const LINK_PORT = 7100;
 
-/** As written in a URL: brackets around IPv6 (RFC 3986 §3.2.2). */
+/** Formats as in a URL, with brackets around IPv6 hosts (RFC 3986 §3.2.2). */
 export function formatAddress({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** From `host`, `host:port` or `[v6]:port`; null where it is none of these. */
+/** Parses `host`, `host:port` or `[v6]:port`. Returns null for anything else. */
 export function readLinkAddress(text: string): Address | null {
   const [, bracketed, plain, digits] =
     /^(?:\[([^\]\s]+)\]|([^\s:/@]+))(?::(\d{1,5}))?$/.exec(text.trim()) ?? [];

@@ -1,31 +1,32 @@
 /**
- * What the app's preload gives to its page: two functions that carry the texts of the contract
- * (`protocol.ts`) between the page and the workstation in the main process, as a WebSocket carries
- * them for a console in a browser. Nothing else of Electron reaches the page.
+ * The API that the preload script exposes to the page. It carries protocol messages (`protocol.ts`) to and
+ * from the main process, as a WebSocket does for the web UI. The page has no other access to Electron.
  */
 export type Bridge = Readonly<{
-  /** Sends one text. */
+  /** Sends one message. */
   send: (text: string) => void;
-  /** Begins a session; its texts go to `listener`, and those of an earlier session to nobody any more. */
+  /** Starts a session whose messages go to `listener`. Messages for earlier sessions are dropped. */
   listen: (listener: (text: string) => void) => void;
 }>;
 
-/** The page's global that holds it. */
+/** Name of the global that holds the bridge. */
 export const BRIDGE = 'printraft';
 
-/** The channels between preload and main process. Arguments are given beside each. */
+/** IPC channels between the preload script and the main process, with their arguments. */
 export const CHANNELS = {
-  /** Page to workstation: (session). A session begins, and ends an earlier one. */
+  /** Page to main: (session). Starts a session and ends the previous one. */
   open: 'viewer:open',
-  /** Page to workstation: (session, text). */
+  /** Page to main: (session, text). */
   send: 'viewer:send',
-  /** Page to workstation: (session, total length of the texts taken in it so far), every `TAKEN_EVERY`. */
+  /** Page to main: (session, total characters received). Sent every `ACK_INTERVAL_CHARS`. */
   taken: 'viewer:taken',
-  /** Page to app: (). Somebody typed or sent something a moment ago, which the page keeps: it is to be written now. */
+  /**
+   * Page to main: (). Asks to flush the page's storage to disk after the user typed or submitted something.
+   */
   keep: 'viewer:keep',
-  /** Workstation to page: (session, text). */
+  /** Main to page: (session, text). */
   text: 'viewer:text',
 } as const;
 
-/** A page tells that it took what it was sent after so many characters, so that nobody sends without end. */
+/** The page acknowledges after this many characters, so that the sender can apply back-pressure. */
 export const TAKEN_EVERY = 64 * 1024;

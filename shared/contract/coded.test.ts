@@ -19,8 +19,8 @@ const MISSHAPEN = [
   { code: 'x', params: 'y' },
 ];
 
-describe('a code beside a sentence', () => {
-  it('comes as it was sent, whether it is known here or not, and what stands in it too', () => {
+describe("OptionalMessageCode", () => {
+  it("preserves known and unknown codes with their parameters", () => {
     for (const why of [
       trouble('foundLies', { what: trouble('empty'), directory: '/d' }),
       { code: 'hums', params: { since: null, where: { code: 'attic', params: { floor: [4] } } } },
@@ -28,11 +28,11 @@ describe('a code beside a sentence', () => {
       expect(Said.parse({ sentence, why })).toEqual({ sentence, why });
   });
 
-  it('need not be there', () => {
+  it("is optional", () => {
     expect(Said.parse({ sentence })).toEqual({ sentence });
   });
 
-  it.each(MISSHAPEN)('is left out where it is none, and the sentence stays: %j', (why) => {
+  it.each(MISSHAPEN)("drops a malformed code and keeps the sentence: %j", (why) => {
     expect(Said.parse({ sentence, why })).toEqual({ sentence });
     expect(Finding.parse({ code: 'records', what: sentence, trouble: why })).toEqual({
       code: 'records',
@@ -45,7 +45,7 @@ describe('a code beside a sentence', () => {
     });
   });
 
-  it('is that of a finding, and of a refusal', () => {
+  it("round-trips in health warnings and refusals", () => {
     const finding = { code: 'lanOff', why: sentence, trouble: trouble('otherProgram') };
     expect(Finding.parse(finding)).toEqual(finding);
     const refused = { ok: false, code: 'x', ...memberSaid('nameTaken', { name: 'Laser' }) };

@@ -1,14 +1,20 @@
-/** Sentences that travel as a code and what belongs in its text, so that each reader has them in a language of its own. */
+/** Messages sent as a code plus parameters, so that each client can translate them. */
 import { z } from 'zod';
 
-/** As it comes from a disk or another program, which may be newer: nothing is known of the code yet. */
+/**
+ * A code read from disk or from another process. The writer may be a newer version, so the code may be
+ * unknown.
+ */
 export const Coded = z.object({ code: z.string(), params: z.record(z.string(), z.unknown()) });
 export type Coded = Readonly<{ code: string; params: Readonly<Record<string, unknown>> }>;
 
-/** Beside a sentence that says the same: what is misshapen is left out, and the sentence counts. */
+/**
+ * A code that accompanies an English sentence. A malformed code is dropped, leaving the sentence as the
+ * fallback.
+ */
 export const CodedBeside = Coded.optional().catch(undefined);
 
-/** What a text has to be filled in with: the names between its braces. */
+/** Returns the `{{placeholder}}` names in a catalogue text. */
 export function blanksOf(text: string): readonly string[] {
   return [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name = '']) => name);
 }

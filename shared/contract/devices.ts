@@ -1,4 +1,7 @@
-/** What `/api/v2/devices` takes and answers: the devices that may use this workstation over the LAN. */
+/**
+ * Request and response schemas for `/api/v2/devices`, which manages the devices allowed to use this
+ * workstation over the LAN.
+ */
 import { z } from 'zod';
 import { requiredLine } from '../domain/text.ts';
 
@@ -9,7 +12,7 @@ export const DeviceRow = z.object({
   id: z.string(),
   name: z.string(),
   createdAt: z.number().meta({ description: 'Epoch milliseconds.' }),
-  lastUsedDay: z.string().nullable().meta({ description: 'YYYY-MM-DD (UTC); null: it never came.' }),
+  lastUsedDay: z.string().nullable().meta({ description: 'YYYY-MM-DD (UTC), or null if the device has never connected.' }),
 });
 export type DeviceRow = z.infer<typeof DeviceRow>;
 
@@ -18,18 +21,18 @@ export const LanDoor = z.object({
   origins: z
     .array(z.string())
     .min(1)
-    .meta({ description: 'Such as https://192.168.1.5:5443; the first does best.' }),
+    .meta({ description: 'For example https://192.168.1.5:5443. The first is preferred.' }),
   fingerprint: z
     .string()
     .meta({ description: "SHA-256 of the certificate, as browsers show it: 'AB:CD:…'." }),
 });
 export type LanDoor = z.infer<typeof LanDoor>;
 
-/** `lan` is null where the workstation was not started with --lan-http. */
+/** `lan` is null unless the workstation was started with --lan-http. */
 export const DeviceList = z.object({ lan: LanDoor.nullable(), devices: z.array(DeviceRow) });
 export type DeviceList = z.infer<typeof DeviceList>;
 
-/** The only time that the token is told. */
+/** The only response that includes the token. */
 export const DeviceAdded = z.object({ device: DeviceRow, token: z.string(), url: z.string(), lan: LanDoor });
 export type DeviceAdded = z.infer<typeof DeviceAdded>;
 

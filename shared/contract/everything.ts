@@ -1,32 +1,35 @@
-/** The export of everything (`shared/transfer/export.ts`), as far as whoever sends one to be brought in has to know it. */
+/**
+ * The parts of the full export format (`shared/transfer/export.ts`) that a client needs in order to upload
+ * one.
+ */
 
 export const EXPORT_FORMAT = 'printraft-export';
 export const EXPORT_VERSION = 1;
 
-/** What such a file begins with, as long as nobody has laid it out anew. */
+/** The prefix of a full export that has not been reformatted. */
 export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":${EXPORT_VERSION},\n`;
 
-/** @param bytes the first `EXPORT_START.length` of a file, or more */
+/** @param bytes at least the first `EXPORT_START.length` bytes of the file */
 export const isExport = (bytes: Uint8Array): boolean =>
   new TextDecoder().decode(bytes.subarray(0, EXPORT_START.length)) === EXPORT_START;
 
 const [JOBS, PRINTS] = ['],\n"jobs":[', '],\n"prints":['];
-/** Within a text every quote has a backslash before it. */
+/** Cannot match inside a JSON string, where quotes are escaped. */
 const IS_OVER = /"status":"(?:Done|Cancelled)"/;
 const LINES_A_STEP = 256;
-/** More than fit into a file that is parsed. */
+/** More open jobs than fit in a file small enough to parse. */
 const MAX_OPEN = 20_000;
 
 /**
- * The same file without what is not brought in again: finished jobs, prints and activity. They are nearly all of it after a
- * year, and more than can be sent or parsed at once. A text that is not laid out as it was written stays as it is.
+ * Strips what an import ignores: finished jobs, prints and activity. After a year these make up most of the
+ * file, which is then too large to upload or parse. A reformatted export is returned unchanged.
  */
 export function* withoutHistory(text: string): Generator<undefined, string> {
   const jobs = text.startsWith(EXPORT_START) ? text.indexOf(JOBS) : -1;
   const end = jobs === -1 ? -1 : text.indexOf(PRINTS, jobs);
   if (end === -1) return text;
   const open: string[] = [];
-  // One record a line, each but the last with a comma behind it.
+  // One record per line, each but the last followed by a comma.
   for (let from = jobs + JOBS.length + 1, n = 1; from < end; n++) {
     const next = text.indexOf('\n', from) + 1;
     const job = text.slice(from, Math.min(end, next - ',\n'.length));

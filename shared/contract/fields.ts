@@ -1,6 +1,6 @@
-/** A JSON object that no schema has looked at yet. */
+/** An unvalidated JSON object. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Not a schema of records, which would look at each of thousands of fields that nobody knows. */
+/** Avoids `z.record`, which would visit every key of an object with thousands of unknown keys. */
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

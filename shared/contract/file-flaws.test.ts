@@ -3,7 +3,7 @@ import { LANGUAGES } from '../words/language.ts';
 import { createWords, ENGLISH } from '../words/words.ts';
 import { type FileFlaw, type FileFlawCode, type FileFlaws, flawWords, said } from './file-flaws.ts';
 
-/** One of each; the compiler asks for a new one where a code is added. */
+/** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: FileFlaws = {
   ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
   ...{ notExport: {}, newerExport: {}, noHistory: {}, anotherHere: {} },
@@ -59,19 +59,19 @@ const EXAMPLES: FileFlaws = {
 };
 
 const FLAWS = Object.entries(EXAMPLES).map(
-  // The table above pairs them.
+  // `EXAMPLES` pairs each code with its parameters.
   ([code, params]) => ({ code: code as FileFlawCode, params }) as FileFlaw,
 );
 
-/** The values among parameters that are shown as they are. */
+/** Returns the parameter values that appear verbatim in the message. */
 const shown = (params: object) =>
   Object.entries(params).flatMap(([name, value]) =>
     ['what', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
   );
 
-describe.each(LANGUAGES)('what can be wrong with a file, in %s', (language) => {
+describe.each(LANGUAGES)("formatFileIssue in %s", (language) => {
   const words = createWords({ language, locale: language });
-  it.each(FLAWS)('$code names what it is about', (flaw) => {
+  it.each(FLAWS)("includes the parameters of $code", (flaw) => {
     const text = flawWords(words, flaw);
     expect(text).not.toMatch(
       /undefined|\bNaN\b|\{\{|\}\}|imports\.\w|\[object|\braft\b|cluster|replica|\bnode\b/iu,
@@ -80,12 +80,12 @@ describe.each(LANGUAGES)('what can be wrong with a file, in %s', (language) => {
   });
 });
 
-it('is told in other words in each language', () => {
+it("translates every file issue into German", () => {
   const german = createWords({ language: 'de', locale: 'de' });
   for (const flaw of FLAWS) expect(flawWords(german, flaw)).not.toBe(flawWords(ENGLISH, flaw));
 });
 
-it('is told to programs in English, with what it takes to say it otherwise', () => {
+it("fileMessage returns English text with a translatable code", () => {
   expect(said('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
     message: 'missing columns: ID, or Filament, or Material and Colour',
     why: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },

@@ -1,6 +1,6 @@
 /**
- * What can be wrong with a file of records, or come over otherwise than it was: each with its own parameters, so that a
- * window says it in its own language. REST and the command line tell the same in English (`Said.message`).
+ * Errors and warnings about an imported file. Each is a code with parameters, so that the UI can translate
+ * it. REST and the CLI use the English `FileMessage.message`.
  */
 import type { z } from 'zod';
 import type { Refusal } from '../domain/answers.ts';
@@ -12,9 +12,9 @@ import { sentence } from './words.ts';
 type None = Readonly<Record<string, never>>;
 type OfCell = Readonly<{ cell: string }>;
 
-/** Those whose text names their parameters as they are. */
+/** Issues whose parameters are interpolated directly. */
 type Plain = Readonly<{
-  /* The file as a whole. */
+  /* The whole file. */
   empty: None;
   workbook: None;
   notText: None;
@@ -30,7 +30,7 @@ type Plain = Readonly<{
   tooLong: Readonly<{ megabytes: number }>;
   tooManyValues: None;
   tooManyRows: Readonly<{ most: number }>;
-  /* Its letters, and what is no CSV. */
+  /* Encoding and CSV syntax. */
   halfCharacter: None;
   cutCharacter: None;
   mixedEncodings: None;
@@ -40,7 +40,7 @@ type Plain = Readonly<{
   openQuote: None;
   strayQuote: None;
   longRow: Readonly<{ most: number }>;
-  /* Its columns and rows. */
+  /* Columns and rows. */
   tooManyColumns: Readonly<{ has: number; most: number }>;
   noHeader: None;
   columnTwice: Readonly<{ one: string; other: string }>;
@@ -49,7 +49,7 @@ type Plain = Readonly<{
   idTwice: Readonly<{ id: string; line: number }>;
   sameFilament: Readonly<{ line: number }>;
   enough: None;
-  /* A cell, or a field of another program's record. */
+  /* A cell, or a field of a third-party record. */
   missing: None;
   notYesNo: None;
   notDate: None;
@@ -62,7 +62,7 @@ type Plain = Readonly<{
   notList: None;
   notListOrObject: None;
   shortened: Readonly<{ most: number }>;
-  /* What a record cannot be. */
+  /* Invalid records. */
   otherProduct: Readonly<{ filament: string; product: string }>;
   materialStays: Readonly<{ material: string }>;
   filamentStays: Readonly<{ filament: string }>;
@@ -81,18 +81,18 @@ type Plain = Readonly<{
   equalHere: Readonly<{ id: string }>;
 }>;
 
-/** Those that are put together from others, or count what has several names. */
+/** Issues that nest other messages or need their own formatter. */
 type Made = Readonly<{
   refusal: Readonly<{ refusal: Refusal }>;
-  /** Where the file as a whole is told that. */
+  /** A file-level issue with its position. */
   at: Readonly<{ line: number; character: number; flaw: FileFlaw }>;
   inList: Readonly<{ flaw: FileFlaw }>;
   leftOut: Readonly<{ flaw: FileFlaw }>;
   shape: Readonly<{ shape: ShapeFlaw }>;
   oneOf: Readonly<{ words: readonly string[] }>;
-  /** Each way is columns that are enough together. */
+  /** Each entry of `ways` is a sufficient set of columns. */
   columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
-  /** `most` of them can be brought in at once; parts of so many rows or records are few enough. */
+  /** `most` is the limit per import; `parts` is a number of rows or records that stays within it. */
   tooMuch: Readonly<{
     what: 'rows' | 'records';
     parts: number;
@@ -105,7 +105,7 @@ export type FileFlaws = Plain & Made;
 export type FileFlawCode = keyof FileFlaws;
 export type FileFlaw = { [C in FileFlawCode]: Readonly<{ code: C; params: FileFlaws[C] }> }[FileFlawCode];
 
-/** Something that is told of a file. `why`: the same for any language; without it only the message is known. */
+/** An English message about a file. `why`, if present, allows it to be translated. */
 export type Said = Readonly<{ message: string; why?: FileFlaw }>;
 
 type Say<C extends keyof Made> = (words: Words, params: Made[C]) => string;
@@ -128,16 +128,16 @@ const MADE: { readonly [C in keyof Made]: Say<C> } = {
 
 const isMade = (code: FileFlawCode): code is keyof Made => code in MADE;
 
-/** What is wrong, in words: a sentence about the file, a part of one about a cell. */
+/** Formats an issue: a sentence for the whole file, a fragment for a cell. */
 export function flawWords(words: Words, { code, params }: FileFlaw): string {
-  // The tables pair each code with its own parameters; the compiler cannot see that across a union.
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
   if (isMade(code))
     return (MADE[code] as (words: Words, params: FileFlaw['params']) => string)(words, params);
   const say = words.t as (key: string, params: FileFlaw['params']) => string;
   return say(`imports.wrong.${code satisfies keyof Plain}`, params);
 }
 
-/** Something wrong as it is told to everybody. */
+/** Builds the English message and translatable code for an issue. */
 export function said<C extends FileFlawCode>(
   ...[code, params]: FileFlaws[C] extends None ? [code: C] : [code: C, params: FileFlaws[C]]
 ): Required<Said> {
@@ -145,7 +145,7 @@ export function said<C extends FileFlawCode>(
   return { message: flawWords(ENGLISH, why), why };
 }
 
-/** What the schema of a command did not like. What has no code is told by the schema's own message. */
+/** Converts a zod issue, falling back to zod's own message if it has no code. */
 export function issueSaid(issue: z.core.$ZodIssue): Said {
   const shape = shapeFlaw(issue);
   return shape === null ? { message: issue.message } : said('shape', { shape });

@@ -1,13 +1,15 @@
-/** Files of records, as a screen brings them in and takes them out. */
+/** Types for importing and exporting files from the UI. */
 import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
 import type { Said } from './file-flaws.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 
-/** Tables as CSV. */
+/** CSV tables. */
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
 export type SheetName = (typeof SHEET_NAMES)[number];
-/** What can be brought in: a table, an export of everything, Spoolman's JSON export, the original system's state file. */
+/**
+ * Importable formats: a CSV table, a full export, a Spoolman JSON export, or the legacy system's state file.
+ */
 export const FILE_KINDS = [...SHEET_NAMES, 'everything', 'spoolman', 'original'] as const;
 export type FileKind = (typeof FILE_KINDS)[number];
 
@@ -16,7 +18,7 @@ export const isSheet = (kind: FileKind): kind is SheetName =>
 
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
-/** `kind`: null where it is to be recognised. `file`: its bytes as base64. */
+/** `kind`: null to detect the format. `file`: base64-encoded contents. */
 export const PlanParams = z.object({
   kind: z.enum(FILE_KINDS).nullable(),
   file: z
@@ -26,8 +28,8 @@ export const PlanParams = z.object({
 });
 
 /**
- * Where in a file: a line, with the name or the number of a column, or a path of JSON; neither: the file as a whole.
- * `character`: where in its line that begins, from 1.
+ * A position in a file: a line with a column name or number, or a JSON path. With neither, it means the whole
+ * file. `character` is the 1-based offset in the line.
  */
 export type FilePlace = Readonly<{
   line?: number;
@@ -38,41 +40,41 @@ export type FilePlace = Readonly<{
 export type FileNote = FilePlace & Said;
 export type FileRow = FilePlace & Readonly<{ id: string }>;
 
-/** Rows and errors that are told one by one; the rest is counted. */
+/** Maximum number of rows or errors listed individually. The rest are only counted. */
 export const TOLD = 500;
 
-/** What of an export of everything does not come now; absent where that is nothing. */
+/** Records of a full export that this import skips. Zero counts are omitted. */
 export type Remainder = Readonly<{
-  /** Records that do not fit this time, and come with the same file again. */
+  /** Records that do not fit in this batch. Importing the same file again adds them. */
   left?: number;
-  /** Records that the rules refuse. Each is among the warnings. */
+  /** Records that the rules refuse. Each has a warning. */
   leftOut?: number;
 }>;
 
-/** What bringing a file in comes to. Nothing is done yet: that is what `commands`, sent as one batch, do. */
+/** The preview of an import. Nothing changes until `commands` is sent as one batch. */
 export type Planned = Readonly<{
-  /** What it was taken for; null where it is nothing that is known. */
+  /** The given or detected format, or null if unrecognised. */
   kind: FileKind | null;
-  /** Whether it can hardly be anything else. */
+  /** Whether the format is unambiguous. */
   sure: boolean;
   counts: Readonly<{ creates: number; changes: number; same: number; errors: number; warnings: number }>;
-  /** Of each at most `TOLD`. */
+  /** Each list holds at most `MAX_LISTED` items. */
   creates: readonly FileRow[];
   changes: readonly FileRow[];
   errors: readonly FileNote[];
   warnings: readonly FileNote[];
-  /** Headers that no column answers to. */
+  /** Unrecognised column headers. */
   ignored: readonly string[];
-  /** All of them in their order; none where anything is wrong. */
+  /** All commands, in order. Empty if there are errors. */
   commands: readonly SingleInput[];
 }> &
   Remainder;
 
-/** What can be kept as a file. */
+/** The available exports. */
 export const EXPORTS = [...SHEET_NAMES, 'everything'] as const;
 export type ExportName = (typeof EXPORTS)[number];
 
-/** How such a file is called, unless somebody says otherwise. */
+/** Returns the default file name for an export. */
 export const exportFileName = (what: ExportName | 'activity') =>
   what === 'everything' ? 'printraft.json' : `${what}.csv`;
 
@@ -84,8 +86,8 @@ const isRow = (row: unknown) =>
   row.every((cell) => typeof cell === 'string');
 
 /**
- * A table that the page itself made up, as `activity.csv`: its cells are text, and never more than that. Not a schema of
- * lists, which would take seconds to tell of each of 100,000 rows what is wrong with it.
+ * A table of strings built by the page, such as `activity.csv`. Avoids `z.array`, which would take seconds to
+ * report an issue for each of 100,000 rows.
  */
 const rows = z.custom<string[][]>(
   (table) => Array.isArray(table) && table.every(isRow),
@@ -96,7 +98,7 @@ export const SaveParams = z.discriminatedUnion('what', [
   z.object({ what: z.literal('activity'), rows }),
 ]);
 
-/** What became of a file that was to be saved. */
+/** The outcome of saving a file. */
 export type Saved = Readonly<
   { outcome: 'saved'; name: string } | { outcome: 'dismissed' } | { outcome: 'failed'; sentence: string }
 >;

@@ -5,7 +5,7 @@ import { createWords, ENGLISH } from '../words/words.ts';
 import { type Health, type Member, Mode, NO_SHOP } from './health.ts';
 import { awaited, missing, shopWords } from './health-words.ts';
 
-/** Names that no text has in it. */
+/** Names that occur in no catalogue text. */
 const NAMES = ['Ωffice', 'Ωorkshop', 'Ωaser', 'Ωuest', 'Ωoft', 'Ωellar', 'Ωard'] as const;
 
 const members = fc
@@ -31,8 +31,8 @@ const healths: fc.Arbitrary<Health> = fc
 
 const SPOKEN = LANGUAGES.map((language) => createWords({ language, locale: language }));
 
-describe.each(SPOKEN)('how a shop is, in $language', (words) => {
-  it('is a sentence without words of the machinery, whatever is known of it', () => {
+describe.each(SPOKEN)("formatShopHealth in $language", (words) => {
+  it("returns a sentence without Raft jargon for any health state", () => {
     fc.assert(
       fc.property(healths, (health) => {
         const { short, sentence } = shopWords(words, health);
@@ -45,7 +45,7 @@ describe.each(SPOKEN)('how a shop is, in $language', (words) => {
     );
   });
 
-  it('names everybody of whom it depends, and nobody else', () => {
+  it("names exactly the workstations that the shop is waiting for", () => {
     fc.assert(
       fc.property(healths, (health) => {
         const { sentence } = shopWords(words, health);
@@ -60,7 +60,7 @@ describe.each(SPOKEN)('how a shop is, in $language', (words) => {
   });
 });
 
-it('is told in other words in each language, for each mode', () => {
+it("translates every mode into each language", () => {
   for (const mode of Mode.options) {
     const health: Health = { ...NO_SHOP, mode, mayFail: 1 };
     const told = SPOKEN.map((words) => shopWords(words, health));
@@ -69,7 +69,7 @@ it('is told in other words in each language, for each mode', () => {
   }
 });
 
-it('of those who are waited for it says whether all of them have to come, or how many', () => {
+it("formatAwaited says whether all or only some workstations are needed", () => {
   expect(awaited(ENGLISH, { count: 2, names: ['A', 'B'] })).toBe('A and B');
   expect(awaited(ENGLISH, { count: 1, names: ['A', 'B'] })).toBe('A or B');
   expect(awaited(ENGLISH, { count: 2, names: ['A', 'B', 'C'] })).toBe('two of A, B and C');

@@ -1,4 +1,4 @@
-/** How a shop is, in plain words: the same on every screen and in the tray. None of them is Raft's. */
+/** Formats shop health for every screen and the tray, without Raft jargon. */
 import type { Words } from '../words/words.ts';
 import type { Finding, Health } from './health.ts';
 import { numberWord } from './number-word.ts';
@@ -10,9 +10,9 @@ export type HealthWords = Readonly<{
   tone: Tone;
   /** Two or three words for the header. */
   short: string;
-  /** What may fail, or what is waited for. */
+  /** How many workstations may fail, or which ones the shop is waiting for. */
   sentence: string;
-  /** Whether it concerns everybody on every screen. */
+  /** Whether to show it on every screen. */
   urgent: boolean;
 }>;
 
@@ -56,11 +56,11 @@ export function shopWords(words: Words, health: Health): HealthWords {
 
 export type FindingWords = Readonly<{
   sentence: string;
-  /** What somebody can do about it. */
+  /** What the user can do about it. */
   help: string;
 }>;
 
-/** What was found about this workstation itself. */
+/** Formats a health warning about this workstation. */
 export function findingWords(words: Words, finding: Finding): FindingWords {
   const { t, all, span, megabytes } = words;
   const { code } = finding;
@@ -100,7 +100,9 @@ export function findingWords(words: Words, finding: Finding): FindingWords {
   }
 }
 
-/** Who has to be switched on, or reached again, so that the shop goes on as it should; null: that would not help. */
+/**
+ * Names the workstations that must come back online to restore the shop. Returns null if that would not help.
+ */
 export function whoHelps(words: Words, health: Health): string | null {
   const { mode, waitingFor } = health;
   if (mode === 'readingOnly' && waitingFor !== null && waitingFor.names.length > 0)
@@ -113,16 +115,16 @@ export function whoHelps(words: Words, health: Health): string | null {
 export const hasFinding = ({ findings }: Health, code: Finding['code']): boolean =>
   findings.some((finding) => finding.code === code);
 
-/** Those that can be reached and help no change to be made, by name. */
+/** Names of members that are reachable but cannot help commit writes. */
 export const unhelpful = ({ findings }: Health): readonly string[] =>
   findings.flatMap((one) => (one.code === 'lostChanges' || one.code === 'disksHang' ? one.names : []));
 
-/** The voters that cannot be reached from here, by name. */
+/** Names of the voters that this workstation cannot reach. */
 export function missing({ members }: Health): readonly string[] {
   return members.filter((member) => member.voter && !member.reachable).map((member) => member.name);
 }
 
-/** Those of whom some must come back before anything can be changed: `Laser-PC`, `two of A, B and C`. */
+/** Formats the workstations needed before writes can resume: `Laser-PC`, `two of A, B and C`. */
 export function awaited(words: Words, { count, names }: NonNullable<Health['waitingFor']>): string {
   if (count >= names.length) return words.all(names);
   if (count === 1) return words.either(names);
@@ -142,13 +144,13 @@ function nothingToSpare({ t, all }: Words, health: Health): string {
     : t('health.untilBack', { running, names: all(silent) });
 }
 
-/** Of records that contradict each other those count that most of the workstations hold. */
+/** When states diverge, the one held by the majority wins. */
 function whoDecides({ t, all }: Words, health: Health): string {
   const silent = missing(health);
   return silent.length === 0 ? t('health.nobodyTells') : t('health.switchOnToTell', { names: all(silent) });
 }
 
-/** How fresh the screen is, is told beside it: it grows older while nothing is heard. */
+/** Omits staleness, which is shown separately because it grows between updates. */
 function readingOnly(words: Words, health: Health): string {
   const { waitingFor } = health;
   if (hasFinding(health, 'forked')) return words.t('health.forked');
@@ -157,7 +159,7 @@ function readingOnly(words: Words, health: Health): string {
   if (health.contradicted) return words.t('health.contradicted', { decides: whoDecides(words, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
     return words.t('health.waitingFor', { names: awaited(words, waitingFor) });
-  // Most can be reached, and may follow one that cannot from here.
+  // A majority is reachable, but may be following a leader that this workstation cannot reach.
   if (waitingFor === null && missing(health).length > 0)
     return words.t('health.outOfReach', { names: words.all(missing(health)) });
   if (waitingFor === null || unhelpful(health).length === 0) return words.t('health.finding');

@@ -1,12 +1,15 @@
-/** How the shop is, as every screen, tray and status call tells it. */
+/** Shop health, as reported by the UI, the tray and the status endpoints. */
 import { z } from 'zod';
 import { CodedBeside } from './coded.ts';
 import { Lobby, Membership } from './membership.ts';
 
 /**
- * well: at least one voter may fail. degraded: writing works, but no further failure is survived.
- * alone: a shop of one workstation. readingOnly: nothing can be changed here, mostly for want of a majority. starting: not known yet.
- * noShop: nothing founded or joined here.
+ * - `well`: at least one voter may fail.
+ * - `degraded`: writable, but cannot tolerate another failure.
+ * - `alone`: a single-workstation shop.
+ * - `readingOnly`: this workstation cannot write, usually because there is no quorum.
+ * - `starting`: not yet known.
+ * - `noShop`: this workstation has not created or joined a shop.
  */
 export const Mode = z.enum(['well', 'degraded', 'alone', 'readingOnly', 'starting', 'noShop']);
 export type Mode = z.infer<typeof Mode>;
@@ -18,50 +21,50 @@ export const Member = z.object({
   voter: z.boolean(),
   leader: z.boolean(),
   reachable: z.boolean(),
-  /** Where its console and REST answer; null when unknown. */
+  /** Address of its web UI and REST API, or null if unknown. */
   http: z.object({ host: z.string(), port: z.number() }).nullable(),
   link: z.object({ host: z.string(), port: z.number() }).nullable(),
-  /** Changes that it has yet to take in, as last heard; null when unknown. */
+  /** Last known replication lag in entries, or null if unknown. */
   lag: z.number().nullable(),
-  /** It says that its disk does not answer. */
+  /** The member reports that its disk is stalled. */
   diskHangs: z.boolean(),
-  /** Somebody says that it is always on. */
+  /** A user has marked it as always on. */
   pinned: z.boolean(),
-  /** It is on its way out of the shop. */
+  /** The member is being removed from the shop. */
   leaving: z.boolean(),
 });
 export type Member = z.infer<typeof Member>;
 
-/** Something about this workstation itself that somebody should read: `findingWords` of `health-words.ts` words it. */
+/** A warning about this workstation, displayed with `formatHealthWarning`. */
 export const Finding = z.discriminatedUnion('code', [
-  /** Found damaged when it started. `what`: one sentence, in English; `trouble`: the same for any language. */
+  /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
   z.object({ code: z.literal('records'), what: z.string(), trouble: CodedBeside }),
-  /** Its ports for browsers, or for other machines, could not be had. `why`: a sentence, likewise. */
+  /** The local or LAN HTTP port could not be opened. `why` is an English sentence. */
   z.object({ code: z.enum(['restOff', 'lanOff']), why: z.string(), trouble: CodedBeside }),
-  /** No other workstation gets through to this port of it. */
+  /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),
-  /** Its clock and that of a workstation of this name are so many milliseconds apart. */
+  /** The local clock differs from the named workstation's by `ms`. */
   z.object({ code: z.literal('clock'), name: z.string(), ms: z.number() }),
-  /** The programs there are older than this one's; or this one's is older than theirs. */
+  /** `older`: the named members run an older version. `ownOlder`: this workstation does. */
   z.object({ code: z.enum(['older', 'ownOlder']), names: z.array(z.string()) }),
-  /** So little is left on the disk that holds its records. */
+  /** The data disk is nearly full. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
-  /** That disk does not finish a write. */
+  /** A write to the data disk is stalled. */
   z.object({ code: z.literal('diskHangs') }),
-  /** The same, seen from the rest: where. */
+  /** The named members report `diskHangs`. */
   z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
-  /** It takes in what the others write too slowly to answer changes of its own. */
+  /** This workstation lags too far behind to complete its own writes. */
   z.object({ code: z.literal('behind') }),
-  /** The folder of its log was removed or moved while it runs. */
+  /** The log directory was deleted or moved at runtime. */
   z.object({ code: z.literal('folderGone') }),
-  /** It holds changes that the rest of the shop has lost. */
+  /** This workstation holds changes that the rest of the shop has lost. */
   z.object({ code: z.literal('forked') }),
-  /** The same, seen from the rest: who holds them. */
+  /** The named members are `forked`. */
   z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);
 export type Finding = z.infer<typeof Finding>;
 
-/** How long something took in the last minute; null: it was not done. */
+/** Latency over the last minute, or null if there were no samples. */
 export const Times = z.object({ medianMs: z.number(), worstMs: z.number() }).nullable();
 export type Times = z.infer<typeof Times>;
 
@@ -69,21 +72,21 @@ export const Health = z.object({
   mode: Mode,
   shop: z.string(),
   members: z.array(Member),
-  /** How many more workstations may fail while writing goes on. */
+  /** How many more workstations can fail before writes stop. */
   mayFail: z.number(),
-  /** Names of those of whom this many must come back before writing goes on. */
+  /** Writes resume once `count` of the named workstations are back. */
   waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
-  /** The workstations hold different records and nobody can tell whose are right: nothing can be changed until then. */
+  /** States have diverged and no majority shows which is correct. Writes are blocked until one does. */
   contradicted: z.boolean(),
-  /** Milliseconds since this workstation last knew itself up to date; 0 while it keeps up. */
+  /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */
   staleMs: z.number(),
-  /** What somebody should read about this workstation itself: its disk, its ports, its clock. */
+  /** Warnings about this workstation's disk, ports or clock. */
   findings: z.array(Finding),
-  /** Who asks to be let in, and what is being changed; null without a shop. */
+  /** Join requests and pending membership changes. Null outside a shop. */
   membership: Membership.nullable(),
-  /** What can be done without a shop; null in one. */
+  /** Onboarding state. Null once in a shop. */
   lobby: Lobby.nullable(),
-  /** Raft's words, shown under Details only. */
+  /** Raft internals, shown only under Details. */
   details: z.object({
     node: z.string(),
     clusterId: z.string(),
@@ -97,26 +100,26 @@ export const Health = z.object({
     digest: z.string(),
     damaged: z.boolean(),
     drops: z.record(z.string(), z.number()),
-    /** How quick this workstation was in the last minute. */
+    /** Latencies over the last minute. */
     quickness: z.object({
-      /** Changes that were asked for here, until they were answered. */
+      /** Writes submitted to this workstation, from request to response. */
       write: Times,
-      /** Writes to its disk, with their fdatasync. */
+      /** Disk writes, including fdatasync. */
       disk: Times,
-      /** For how long its event loop was kept from its work at most. */
+      /** Maximum event loop delay. */
       delayMs: z.number(),
     }),
-    /** Memory that its program holds now; in the app without that of the window. */
+    /** Resident memory of the process, excluding the desktop app's renderer. */
     residentBytes: z.number(),
-    /** How many changes, or entries, wait: to be answered, to be appended, for the disk, to be applied. */
+    /** Queue lengths: awaiting a response, an append, a disk write, or apply. */
     waiting: z.object({ answer: z.number(), append: z.number(), disk: z.number(), apply: z.number() }),
-    /** Bytes that wait to be sent, by member. */
+    /** Bytes queued for sending, by member. */
     backlogs: z.record(z.string(), z.number()),
   }),
 });
 export type Health = z.infer<typeof Health>;
 
-/** Of a workstation that belongs to no shop: there is nothing to know. */
+/** Health of a workstation that is not in a shop. */
 export const NO_SHOP: Health = {
   mode: 'noShop',
   shop: '',

@@ -4,7 +4,7 @@ import { errorCount, problemErrors } from './imports.ts';
 
 type Told = ReturnType<typeof problemErrors>[number];
 
-describe('what is wrong with a file', () => {
+describe("import errors", () => {
   it.each<[string, FilePlace, Omit<Told, 'message'>]>([
     [
       'in a cell',
@@ -12,18 +12,18 @@ describe('what is wrong with a file', () => {
       { path: 'line 3, Hex', line: 3, column: 'Hex', character: 12 },
     ],
     [
-      'where there is no column',
+      'outside any column',
       { line: 4, column: '7', character: 7 },
       { path: 'line 4, 7', line: 4, character: 7 },
     ],
-    ['with a row', { line: 5, column: null, character: 1 }, { path: 'line 5', line: 5, character: 1 }],
-    ['with a record', { path: '[3].density' }, { path: '[3].density' }],
-    ['as a whole', {}, { path: '' }],
-  ])('%s is told by its place', (_what, place, told) => {
+    ['in a row', { line: 5, column: null, character: 1 }, { path: 'line 5', line: 5, character: 1 }],
+    ['in a record', { path: '[3].density' }, { path: '[3].density' }],
+    ['in the whole file', {}, { path: '' }],
+  ])("reports the position of an error %s", (_what, place, told) => {
     expect(problemErrors([{ ...place, message: 'x' }])).toEqual([{ message: 'x', ...told }]);
   });
 
-  it('is counted', () => {
+  it("pluralises the error count", () => {
     expect([errorCount(1), errorCount(2)]).toEqual(['the file has one error', 'the file has 2 errors']);
   });
 });

@@ -1,18 +1,18 @@
-/** What `/api/v2/import` answers. */
+/** Response schema for `/api/v2/import`. */
 import { z } from 'zod';
 import { FILE_KINDS, type FileNote, TOLD } from './files.ts';
 import type { Problem } from './problem.ts';
 
 const place = {
   line: z.int().optional(),
-  /** The name of the column, or where in its line something begins that is in none. */
+  /** The column name, or an offset in the line if the position is outside any column. */
   column: z.union([z.string(), z.number()]).nullish(),
-  /** Where in its line that begins, from 1. */
+  /** 1-based offset in the line. */
   character: z.int().optional(),
-  /** Of JSON, such as `[3].filament.density`. */
+  /** A JSON path, such as `[3].filament.density`. */
   path: z.string().optional(),
 };
-/** `generated`: in a dry run the id may be another one than the record gets in the end. */
+/** `generated`: the id shown by a dry run may differ from the one finally assigned. */
 const Row = z.object({ ...place, id: z.string(), generated: z.boolean().optional() });
 const Note = z.object({ ...place, message: z.string() });
 const count = z.int().nonnegative();
@@ -39,14 +39,14 @@ export type ImportNote = z.output<typeof Note>;
 
 type ProblemError = NonNullable<Problem['errors']>[number];
 
-/** What is wrong with a file, as a refusal tells it. `path` says all of a place in words. */
+/** Converts file errors to the `errors` of a problem response. `path` spells out the full position. */
 export function problemErrors(errors: readonly FileNote[]): ProblemError[] {
   return errors.map(({ message, line, column, character, path = '' }) => {
     if (line === undefined) return { path, message };
     const said = column === undefined || column === null ? '' : String(column);
     return {
       ...{ path: said === '' ? `line ${line}` : `line ${line}, ${said}`, message, line },
-      // A number is a place in a line, which `character` says.
+      // A numeric column is an offset in the line, which `character` already reports.
       ...(/^\d*$/.test(said) ? {} : { column: said }),
       ...(character === undefined ? {} : { character }),
     };

@@ -7,20 +7,20 @@ const keyed = (count: number, prefix = '', value: unknown = 0) =>
 
 it.each([
   ['keys in one object', JSON.stringify(keyed(50_001))],
-  ['kinds of objects', JSON.stringify(many(101, (n) => keyed(100, `${n}`)))],
+  ['object shapes', JSON.stringify(many(101, (n) => keyed(100, `${n}`)))],
   ['empty objects', `[${'{},'.repeat(100_000)}{}]`],
-  ['lists in one another', '['.repeat(100_001)],
+  ['nested arrays', '['.repeat(100_001)],
   ['numbers', `[${'0,'.repeat(500_001)}0]`],
-  ['what follows a text that ends in a backslash', `["\\\\",${'{},'.repeat(100_000)}{}]`],
-])('JSON can have too many %s', (_what, text) => {
+  ['objects after a string ending in a backslash', `["\\\\",${'{},'.repeat(100_000)}{}]`],
+])("rejects JSON with too many %s", (_what, text) => {
   expect(hasTooManyValues(text)).toBe(true);
 });
 
-it('what stands in a text does not count', () => {
+it("ignores the contents of strings", () => {
   expect(hasTooManyValues(JSON.stringify({ note: '"[{,'.repeat(600_000) }))).toBe(false);
 });
 
-it('records that are alike are few kinds, in a list or by their ids', () => {
+it("accepts many records of the same shape, in an array or keyed by id", () => {
   const record = { ...keyed(9), within: keyed(9) };
   expect(hasTooManyValues(JSON.stringify(many(20_000, () => record)))).toBe(false);
   expect(hasTooManyValues(JSON.stringify({ jobs: keyed(20_000, 'J', record) }))).toBe(false);

@@ -1,25 +1,30 @@
 /**
- * JSON is parsed in one go, for a time that goes by what is in it: 6 MB of records take a tenth of a second, and seconds where
- * they are `{}`, `[`, or objects of which no two have the same keys.
+ * `JSON.parse` blocks for a time that depends on the content: 6 MB of records take 0.1 s, but 6 MB of `{}`,
+ * `[` or objects with distinct keys take seconds.
  */
 
-/** Objects and lists. Spoolman's spools come to some 50,000 in a file of the largest size. */
+/** Objects and arrays. A Spoolman export of the maximum size has about 50,000. */
 const MAX_CONTAINERS = 100_000;
-/** Commas between values; some 300,000 there. */
+/** Commas between values. The same export has about 300,000. */
 const MAX_SEPARATORS = 500_000;
-/** Of one object, such as records by their ids. */
+/** Keys in one object, such as records keyed by id. */
 const MAX_KEYS = 50_000;
-/** V8 makes a hidden class for each row of keys that an object begins with, up to a length beyond which it is a plain table. */
+/**
+ * V8 creates a hidden class for each distinct key prefix, up to the length at which it switches to dictionary
+ * mode.
+ */
 const MAX_SHAPES = 10_000;
 const KEYS_OF_A_SHAPE = 128;
-/** What is no longer is quick, whatever it holds. */
+/** Input up to this length parses quickly whatever it contains. */
 const SHORT = 65_536;
 
-/** A row of keys, and those that go on from it. */
+/** A node in a trie of key sequences. */
 type Shape = Map<string, Shape>;
 type Open = { shape: Shape; keys: number };
 
-/** Whether a text has more values, or more different ones, than are parsed at once. It need not be JSON. */
+/**
+ * Whether the text has too many values or object shapes to parse without stalling. It need not be valid JSON.
+ */
 export function hasTooManyValues(text: string): boolean {
   if (text.length <= SHORT) return false;
   const keyless: Shape = new Map();
@@ -45,7 +50,7 @@ export function hasTooManyValues(text: string): boolean {
         break;
       case ':': {
         const object = open.at(-1);
-        // No JSON, as parsing will find at once.
+        // Invalid JSON, which the parser will reject immediately.
         if (object === undefined || from === to) return false;
         if (takeKey(object, text.slice(from, to))) shapes += 1;
         if (shapes > MAX_SHAPES || object.keys > MAX_KEYS) return true;
@@ -56,7 +61,7 @@ export function hasTooManyValues(text: string): boolean {
   return false;
 }
 
-/** @returns whether that makes a shape which no object had so far */
+/** @returns whether the key creates a new shape */
 function takeKey(object: Open, key: string): boolean {
   object.keys += 1;
   if (object.keys > KEYS_OF_A_SHAPE) return false;
@@ -67,7 +72,10 @@ function takeKey(object: Open, key: string): boolean {
   return known === undefined;
 }
 
-/** Of the string that begins there; the end of the text where it has none. */
+/**
+ * Returns the index of the quote that closes the string at `start`, or the text's length if it is
+ * unterminated.
+ */
 function closingQuote(text: string, start: number): number {
   for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
     let backslashes = 0;

@@ -1,21 +1,24 @@
-/** The longest text that a viewer may send at once, in characters; a command is under 10 KB. */
+/** Maximum length of one client message, in characters. A command is under 10 KB. */
 export const MAX_TEXT_LENGTH = 64 * 1024;
 
-/** A file that is brought in by a screen, in bytes. A table of 10,000 rows has about half of this. */
+/** Maximum size of a file imported through the UI. A 10,000-row table is about half this. */
 export const MAX_FILE_BYTES = 4 * 1024 * 1024;
 
-/** The longest text that a viewer may send in parts, in characters: such a file as base64, and what is around it. */
+/** Maximum length of a chunked message, in characters: the largest file as base64, plus its envelope. */
 export const MAX_LONG_TEXT_LENGTH = Math.ceil(MAX_FILE_BYTES / 3) * 4 + MAX_TEXT_LENGTH;
 
-/** What one change of the shop may carry to the other workstations at once, in bytes. */
+/** Maximum size of one replicated command. */
 export const MAX_CHANGE_BYTES = 600 * 1024;
 
-/** The longest text of a request of that name: only a file, or many commands at once, is longer than a text may be. */
+/** Returns the length limit for a request type. Only files and batches may exceed `MAX_MESSAGE_LENGTH`. */
 export function longestOf(request: string): number {
   if (request === 'plan' || request === 'save') return MAX_LONG_TEXT_LENGTH;
-  // Letters beyond ASCII travel as six characters each (`long-text.ts`) and have two bytes or more.
+  // A non-ASCII character is escaped to six characters (`chunking.ts`) and takes at least two bytes.
   return request === 'execute' ? 3 * MAX_CHANGE_BYTES + MAX_TEXT_LENGTH : MAX_TEXT_LENGTH;
 }
 
-/** Of a file that comes over REST. One of 100,000 rows of a spool each has half of this: it is refused with words about its rows. */
+/**
+ * Maximum size of a REST upload. 100,000 spool rows are half this, so such a file gets the clearer row-limit
+ * error.
+ */
 export const MAX_UPLOAD_BYTES = 24 * 1024 * 1024;

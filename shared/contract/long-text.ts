@@ -1,20 +1,23 @@
 /**
- * Long texts in parts, so that no single message is longer than a door takes (`MAX_TEXT_LENGTH`): all but the last
- * begin with `+`, the last with `.`. A JSON text begins with neither. Parts of one text follow each other; whole texts
- * may come in between.
+ * Splits long messages into chunks of at most `MAX_MESSAGE_LENGTH`. The last chunk starts with `.` and the
+ * others with `+`; JSON starts with neither. Chunks of different messages never interleave, but whole
+ * messages may arrive between them.
  */
 import { MAX_TEXT_LENGTH } from './limits.ts';
 
 const MORE = '+';
 const LAST = '.';
 const PART = MAX_TEXT_LENGTH - 1;
-/** A text as short as this fits whatever its letters are: doors count bytes or UTF-16, and a letter has at most three. */
+/**
+ * Always fits, whether the receiver counts bytes or UTF-16 code units: a code unit is at most three bytes.
+ */
 const SHORT = Math.floor(MAX_TEXT_LENGTH / 3);
 
-/** The messages that carry a JSON text: itself, where it is short. */
+/** Splits JSON into chunks. Short input is returned as a single message. */
 export function partsOf(json: string): readonly string[] {
   if (json.length <= SHORT) return [json];
-  // ASCII alone: then a part has as many bytes as characters, and none is cut in two. In JSON they stand in texts only.
+  // Escape to ASCII so that bytes equal characters and no character is split. In JSON, non-ASCII occurs only
+  // in strings.
   const ascii = json.replace(
     /[\u0080-\uffff]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -27,14 +30,14 @@ export function partsOf(json: string): readonly string[] {
   return parts;
 }
 
-/** How many characters a JSON text has in parts, at most. */
+/** Upper bound on the length of the JSON once escaped for chunking. */
 export const lengthInParts = (json: string) =>
   json.length + 5 * (json.match(/[\u0080-\uffff]/g)?.length ?? 0);
 
-/** What a message came to: a whole text, nothing yet, or more than may come in parts. */
+/** The result of receiving one message: a complete text, nothing yet, or over the limit. */
 export type Gathered = Readonly<{ kind: 'whole'; text: string } | { kind: 'part' } | { kind: 'tooLong' }>;
 
-/** Puts texts together again; never keeps more than `most` characters. One of one connection. */
+/** Creates the reassembler for one connection. It buffers at most `maxLength` characters. */
 export function createGatherer(most: number): (message: string) => Gathered {
   let parts: string[] = [];
   let length = 0;
@@ -42,13 +45,13 @@ export function createGatherer(most: number): (message: string) => Gathered {
   return (message) => {
     const mark = message[0];
     if (mark !== MORE && mark !== LAST) return { kind: 'whole', text: message };
-    // An empty part counts, too: there could be any number of them.
+    // Count empty chunks too, or their number would be unbounded.
     length += Math.max(1, message.length - 1);
     const isTooLong = length > most;
     if (isTooLong) parts = [];
     else parts.push(message.slice(1));
     if (mark === MORE) {
-      // Said once; what else comes of it is dropped.
+      // Report once, then drop the remaining chunks.
       const isNews = isTooLong && !given;
       given = isTooLong;
       return { kind: isNews ? 'tooLong' : 'part' };

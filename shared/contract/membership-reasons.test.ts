@@ -35,7 +35,7 @@ const cases: readonly (readonly [string, Reason])[] = [
   ],
 ];
 
-describe('Reasons, in words for those who run the shop', () => {
+describe("formatReason", () => {
   it.each(cases)('%s', (words, reason) => {
     expect(reasonWords(ENGLISH, reason)).toBe(words);
   });
@@ -47,7 +47,7 @@ describe('Reasons, in words for those who run the shop', () => {
     [7_199, '1 h'],
     [47 * 3_600, '47 h'],
     [72 * 3_600, '3 days'],
-  ])('%d s are %s', (seconds, words) => {
+  ])("formats %d s as %s", (seconds, words) => {
     const why = { kind: 'silent', forMs: seconds * S } as const;
     const sentence = reasonWords(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
     expect(sentence).toBe(

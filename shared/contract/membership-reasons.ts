@@ -1,4 +1,4 @@
-/** Why who votes changes, or does not: typed, and in words for those who run the shop. */
+/** Reasons why the voter set changed or cannot change, and their user-facing text. */
 import { z } from 'zod';
 import type { Words } from '../words/words.ts';
 import { numberWord } from './number-word.ts';
@@ -6,7 +6,7 @@ import { numberWord } from './number-word.ts';
 const Name = z.string();
 const Names = z.array(Name).readonly();
 
-/** Why somebody is to vote no longer. */
+/** Why a voter should be replaced. */
 export const Why = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('silent'), forMs: z.number() }),
   z.object({ kind: z.literal('quitting') }),
@@ -14,28 +14,28 @@ export const Why = z.discriminatedUnion('kind', [
 ]);
 export type Why = Readonly<z.infer<typeof Why>>;
 
-/** Members by name. */
+/** Members are identified by name. */
 export const Reason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('swapped'), out: Name, in: Name, why: Why }),
-  /** More vote than before. `all`: who votes now. */
+  /** The voter set grew. `all` is the new set. */
   z.object({ kind: z.literal('promoted'), who: Names, all: Names }),
-  /** A voter is removed, and nobody can vote instead: fewer vote than before. */
+  /** The voter set shrank because a removed voter had no replacement. */
   z.object({ kind: z.literal('lowered'), out: Names, all: Names }),
-  /** Newcomers get the records. */
+  /** Joiners were added and are receiving the data. */
   z.object({ kind: z.literal('admitted'), who: Names }),
   z.object({ kind: z.literal('dismissed'), who: Names }),
-  /** What follows waits. */
+  /** The remaining kinds describe blocked changes. */
   z.object({ kind: z.literal('alone'), who: Name }),
   z.object({ kind: z.literal('noSubstitute'), who: Name, why: Why }),
-  /** Once this one has gone, too few are left to write. */
+  /** There will be no quorum once this member is gone. */
   z.object({ kind: z.literal('readingOnly'), who: Name, needed: z.number(), of: Names }),
   z.object({ kind: z.literal('removalWaits'), who: Names, needed: z.number(), of: Names }),
-  /** Whose programs keep the shop at its older rules: too old, or not heard of. */
+  /** Members that block a rules upgrade because their version is too old or unknown. */
   z.object({ kind: z.literal('upgrade'), who: Names }),
 ]);
 export type Reason = Readonly<z.infer<typeof Reason>>;
 
-/** One sentence, without its full stop. */
+/** Returns one sentence without a full stop. */
 export function reasonWords(words: Words, reason: Reason): string {
   const { t, all } = words;
   switch (reason.kind) {
@@ -83,7 +83,7 @@ export function reasonWords(words: Words, reason: Reason): string {
   }
 }
 
-/** @param as `why`: behind a colon; `still`: of somebody who votes all the same */
+/** @param variant `why` follows a colon; `still` describes a member that remains a voter */
 function absenceWords(words: Words, as: 'why' | 'still', why: Why): string {
   if (why.kind === 'silent')
     return words.t(`membership.reasons.${as}.silent`, { time: duration(words, why.forMs) });
@@ -91,8 +91,8 @@ function absenceWords(words: Words, as: 'why' | 'still', why: Why): string {
 }
 
 /**
- * In the largest unit that says it: 70 s is 1 min. Not `Words.span`: that one is nominative (German needs "seit drei
- * Tagen"), and tells minutes beside hours, so that a reason would be a new one each minute.
+ * Rounds down to the largest unit: 70 s is 1 min. `Translator.span` does not suit: it is nominative (German
+ * needs "seit drei Tagen") and shows minutes with hours, so the reason would change every minute.
  */
 function duration({ t }: Words, ms: number): string {
   const seconds = Math.floor(ms / 1_000);
@@ -105,7 +105,7 @@ function duration({ t }: Words, ms: number): string {
     : t('membership.reasons.time.days', { number: Math.floor(hours / 24) });
 }
 
-/** "A and B are on" where all are needed, else "two of A, B, C are on". */
+/** Returns "A and B are on" if all are needed, otherwise "two of A, B, C are on". */
 function someOn(words: Words, needed: number, names: readonly string[]): string {
   const { t, all } = words;
   if (needed >= names.length) return t('membership.reasons.on', { names: all(names), count: names.length });

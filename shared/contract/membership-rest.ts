@@ -1,9 +1,12 @@
-/** What `GET /api/v2/membership` answers; `POST` takes an `Action` and answers with `Managed`. */
+/**
+ * Response schema for `GET /api/v2/membership`. `POST` takes a `MembershipAction` and returns a
+ * `MembershipResult`.
+ */
 import { z } from 'zod';
 import { Health } from './health.ts';
 import { Membership } from './membership.ts';
 
-/** Sentences are English here, as all that programs are told. */
+/** Reasons are English sentences, like all API text. */
 const Told = Membership.extend({ reasons: z.array(z.string()) });
 
 export const MembershipAnswer = Health.pick({
@@ -15,7 +18,7 @@ export const MembershipAnswer = Health.pick({
 }).extend({ membership: Told.nullable() });
 export type MembershipAnswer = z.infer<typeof MembershipAnswer>;
 
-/** The part of health that is about who belongs to the shop. */
+/** Extracts the membership fields from a health report. */
 export function membershipAnswer(health: Health): MembershipAnswer {
   const { mode, shop, members, waitingFor, membership, lobby } = health;
   const told = membership && {

@@ -17,7 +17,7 @@ const id = { id: 'node-7' };
 const name = { name: 'Büro (alt)' };
 const shop = { shop: 'Nordseite' };
 
-/** One of each, so that a new code cannot be forgotten. */
+/** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { readonly [C in MembershipWhyCode]: Extract<MembershipWhy, { code: C }> } = {
   noRequest: { code: 'noRequest', params: {} },
   inShop: { code: 'inShop', params: {} },
@@ -88,8 +88,8 @@ const ALL: readonly MembershipWhy[] = [
   { code: 'answers', params: { shop: null } },
 ];
 
-describe('what a workstation says of who belongs to the shop', () => {
-  it.each(ALL)('is whole in both languages, and German in German: $code $params', (why) => {
+describe("formatMembershipMessage", () => {
+  it.each(ALL)("renders completely in English and German: $code $params", (why) => {
     const said = saidOf(why);
     const german = membershipWords(GERMAN, said);
     expect(membershipWords(ENGLISH, said)).toBe(said.sentence);
@@ -98,7 +98,7 @@ describe('what a workstation says of who belongs to the shop', () => {
     expect(german).not.toMatch(/\b(the|of|is|and|until|workstation)\b/);
   });
 
-  it('keeps what it is about', () => {
+  it("interpolates parameters", () => {
     expect(membershipWords(GERMAN, memberSaid('nameTaken', name))).toBe(
       'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
     );
@@ -110,14 +110,14 @@ describe('what a workstation says of who belongs to the shop', () => {
     );
   });
 
-  it('travels as text and is said the same behind that', () => {
+  it("gives the same message after a JSON round trip", () => {
     for (const why of ALL) {
       const said = saidOf(JSON.parse(JSON.stringify(why)) as MembershipWhy);
       expect(said).toEqual(saidOf(why));
     }
   });
 
-  it('of another version, with a sentence alone or a code that is not known here, is shown as it came', () => {
+  it("falls back to the sentence if the code is missing or unknown", () => {
     expect(membershipWords(GERMAN, { sentence: 'Something else.' })).toBe('Something else.');
     const why = JSON.parse('{"code":"else","params":{}}') as MembershipWhy;
     expect(membershipWords(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
@@ -125,38 +125,38 @@ describe('what a workstation says of who belongs to the shop', () => {
 
   it.each([
     [
-      'inside it a code that is not known here',
+      'an unknown nested code',
       '{"code":"gettingIn","params":{"shop":"S","why":{"code":"else","params":{}}}}',
     ],
     [
-      'inside it a known code without parameters',
+      'a nested code without parameters',
       '{"code":"gettingIn","params":{"shop":"S","why":{"code":"nameTaken"}}}',
     ],
     [
-      'a trouble that is not known here',
+      'an unknown system error',
       '{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}',
     ],
     [
-      'a trouble inside that, likewise',
+      'an unknown nested system error',
       '{"code":"gettingIn","params":{"shop":null,"why":{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}}}',
     ],
-    ['a reason of another kind', '{"code":"reason","params":{"reason":{"kind":"else","who":["A"]}}}'],
+    ['an unknown reason kind', '{"code":"reason","params":{"reason":{"kind":"else","who":["A"]}}}'],
     [
-      'a reason whose own why is of another kind',
+      'an unknown absence kind',
       '{"code":"reason","params":{"reason":{"kind":"noSubstitute","who":"A","why":{"kind":"else"}}}}',
     ],
     ['a reason without its names', '{"code":"reason","params":{"reason":{"kind":"promoted","who":["A"]}}}'],
-    ['a refusal that is not known here', '{"code":"notLetIn","params":{"refusal":{"code":"else"}}}'],
+    ['an unknown refusal', '{"code":"notLetIn","params":{"refusal":{"code":"else"}}}'],
     [
-      'another way for an address to let nobody in',
+      'an unknown connection failure',
       '{"code":"nobody","params":{"address":"a:1","why":"asleep"}}',
     ],
-    ['another end', '{"code":"ended","params":{"why":"else"}}'],
-    ['a known code without what belongs in its text', '{"code":"nameTaken","params":{}}'],
+    ['an unknown cause of ended membership', '{"code":"ended","params":{"why":"else"}}'],
+    ['a known code with a missing parameter', '{"code":"nameTaken","params":{}}'],
     ['a known code without any parameters', '{"code":"nameTaken"}'],
-    ['a known code that is made from others, without any parameters', '{"code":"answers"}'],
-    ['something that has no text of its own', '{"code":"joining","params":{}}'],
-  ])('of another version, with %s, is shown as it came', (_, sent) => {
+    ['a composite code without any parameters', '{"code":"answers"}'],
+    ['a code that names a catalogue group', '{"code":"joining","params":{}}'],
+  ])("falls back to the sentence given %s", (_, sent) => {
     const why = JSON.parse(sent) as MembershipWhy;
     expect(membershipWords(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
   });

@@ -1,6 +1,6 @@
 /**
- * What a workstation says about who belongs to the shop: each with its own parameters, so that a window says it in its
- * own language. REST and the command line tell the same in English (`MembershipSaid.sentence`).
+ * Messages about membership. Each is a code with parameters, so that the UI can translate it. REST and the
+ * CLI use the English `MembershipMessage.sentence`.
  */
 import { z } from 'zod';
 import { en } from '../words/en/index.ts';
@@ -16,16 +16,16 @@ type Named = Readonly<{ name: string }>;
 type OfId = Readonly<{ id: string }>;
 type AtMost = Readonly<{ max: number }>;
 
-/** Why somebody does not get in. `waitMs`: for how long there is no use in trying again. */
+/** Why a join was refused. `waitMs` is how long to wait before retrying. */
 export type JoinRefusalCode = keyof Catalogue['joining'];
 export type JoinRefusal = Readonly<{ code: JoinRefusalCode; waitMs?: number | undefined }>;
 
-/** Why an address let nobody in. */
+/** Why joining through an address failed. */
 export type NobodyWhy = keyof Catalogue['nobodyWhy'];
 
-/** Those whose text names their parameters as they are. */
+/** Messages whose parameters are interpolated directly. */
 type Plain = Readonly<{
-  /* Asked for, and not done. */
+  /* Failed requests. */
   noRequest: None;
   inShop: None;
   itself: None;
@@ -53,23 +53,23 @@ type Plain = Readonly<{
   invitationExpired: None;
   invitationUsedUp: None;
   staleAuthority: None;
-  /* The text of an invitation. */
+  /* Invalid invitation text. */
   cut: None;
   mistyped: None;
   newer: None;
   notAnInvitation: None;
-  /* On the way in. */
+  /* Join progress. */
   asking: Readonly<{ addresses: string }>;
   outOfSight: None;
 }>;
 
-/** Those that are put together from others. `shop`: null where its name is not known. */
+/** Messages that nest other messages. `shop` is null if its name is unknown. */
 type Made = Readonly<{
   notLetIn: Readonly<{ refusal: JoinRefusal }>;
   nobody: Readonly<{ address: string; why: NobodyWhy }>;
   answers: Readonly<{ shop: string | null }>;
   gettingIn: Readonly<{ shop: string | null; why: MembershipWhy }>;
-  /** Something on this computer is in the way. */
+  /** A local system error. */
   trouble: Readonly<{ trouble: Trouble }>;
   ended: Readonly<{ why: keyof Catalogue['ended'] }>;
   reason: Readonly<{ reason: Reason }>;
@@ -82,12 +82,12 @@ export type MembershipWhy = {
 }[MembershipWhyCode];
 
 /**
- * `why`: the same for any language; without it, as from an older workstation, or where it is not one that is known
- * here, as from a newer one, only the sentence is known.
+ * An English sentence with its translatable code. The sentence is the fallback if `why` is missing or comes
+ * from a newer version.
  */
 export type MembershipSaid = Readonly<{ sentence: string; why?: Coded | undefined }>;
 
-/** What this program says itself. */
+/** A message created by this process, so its code is known. */
 export type MembershipSaidHere = Readonly<{ sentence: string; why: MembershipWhy }>;
 
 type Say<C extends keyof Made> = (words: Words, params: Made[C]) => string;
@@ -107,9 +107,8 @@ const MADE: { readonly [C in keyof Made]: Say<C> } = {
 
 const isMade = (code: MembershipWhyCode): code is keyof Made => Object.hasOwn(MADE, code);
 
-/** One plain sentence. */
 function whyWords(words: Words, { code, params }: MembershipWhy): string {
-  // The tables pair each code with its own parameters; the compiler cannot see that across a union.
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
   if (isMade(code))
     return (MADE[code] as (words: Words, params: MembershipWhy['params']) => string)(words, params);
   const say = words.t as (key: string, params: MembershipWhy['params']) => string;
@@ -121,7 +120,7 @@ const Fill = z.union([z.string(), z.number()]);
 const Shop = z.string().nullable();
 const Refusal = z.object({ code: keysOf(en.membership.joining), waitMs: z.number().optional() });
 
-/** What belongs into those that are put together, down to the last that stands in another. */
+/** Validates the parameters of composite messages recursively. */
 const COMPLETE: { readonly [C in keyof Made]: z.ZodType<Made[C]> } = {
   notLetIn: z.object({ refusal: Refusal }),
   nobody: z.object({ address: z.string(), why: keysOf(en.membership.nobodyWhy) }),
@@ -132,7 +131,9 @@ const COMPLETE: { readonly [C in keyof Made]: z.ZodType<Made[C]> } = {
   reason: z.object({ reason: Reason }),
 };
 
-/** Whether this program has words for it and all that belongs in them: the two ends may be of different versions. */
+/**
+ * Whether this version can format the code and all its parameters. The sender may run a different version.
+ */
 function isKnown(why: unknown): why is MembershipWhy {
   const coded = Coded.safeParse(why);
   if (!coded.success) return false;
@@ -143,17 +144,17 @@ function isKnown(why: unknown): why is MembershipWhy {
   return typeof text === 'string' && blanksOf(text).every((name) => Fill.safeParse(params[name]).success);
 }
 
-/** What was said, in the reader's language as far as this program knows how. */
+/** Translates a message, falling back to its English sentence. */
 export function membershipWords(words: Words, { sentence, why }: MembershipSaid): string {
   return isKnown(why) ? whyWords(words, why) : sentence;
 }
 
-/** Something as it is told to everybody. */
+/** Pairs a code with its English sentence. */
 export function saidOf(why: MembershipWhy): MembershipSaidHere {
   return { sentence: whyWords(ENGLISH, why), why };
 }
 
-/** The same from a code and what belongs in its text. */
+/** Builds a message from a code and its parameters. */
 export function memberSaid<C extends MembershipWhyCode>(
   ...[code, params]: MembershipWhys[C] extends None ? [code: C] : [code: C, params: MembershipWhys[C]]
 ): MembershipSaidHere {

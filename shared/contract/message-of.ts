@@ -1,4 +1,4 @@
-/** What was thrown, in its own words: anything can be thrown, not errors alone. */
+/** Returns the message of a thrown value, which need not be an `Error`. */
 export function messageOf(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }

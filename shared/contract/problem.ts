@@ -1,4 +1,4 @@
-/** How everything below `/api/v2` says no: problem details (RFC 9457). */
+/** The error format of `/api/v2`: problem details (RFC 9457). */
 import { z } from 'zod';
 
 export const PROBLEM_TYPE = 'application/problem+json; charset=utf-8';
@@ -9,19 +9,19 @@ export const Problem = z.object({
   status: z.number(),
   /** One sentence for the user. */
   detail: z.string(),
-  /** Which rule said no, where programs may want to know; stable. */
+  /** A stable, machine-readable refusal code. */
   code: z.string().optional(),
-  /** What that rule's sentence is made of. */
+  /** The refusal's parameters. */
   params: z.record(z.string(), z.unknown()).optional(),
-  /** What is wrong with the shape of a request, and where. */
+  /** Validation errors and their locations. */
   errors: z
     .array(
       z.object({
         path: z.string(),
         message: z.string(),
-        /** Of a file of text, from 1 like the character in it. */
+        /** Line in a text file. It is 1-based, as is `character`. */
         line: z.int().optional(),
-        /** What its column is called, where that has a name. */
+        /** The column's name, if it has one. */
         column: z.string().optional(),
         character: z.int().optional(),
       }),

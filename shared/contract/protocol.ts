@@ -1,11 +1,11 @@
 /**
- * The one typed map of requests and pushes between a workstation and whoever looks at it. The same
- * map is spoken over a WebSocket (console) and over IPC (app): as JSON text or structured clone.
+ * The typed requests and pushes between a workstation and its clients. The web UI uses them over a WebSocket
+ * and the desktop app over IPC.
  *
- * A viewer sends `{id, request, params}` and gets `{id, result}` or `{id, error}`; the workstation
- * pushes `{push, body}`. After `subscribe` come `state` chunks (the last has `done`), then `changes`
- * whose `from` equals the `to` before; on a gap, `reset`, or a lost connection: subscribe anew.
- * A request that is long (a file, many commands) comes in parts: `long-text.ts`.
+ * A client sends `{id, request, params}` and receives `{id, result}` or `{id, error}`; the workstation pushes
+ * `{push, body}`. `subscribe` is followed by `state` chunks (the last has `done`), then by `changes` whose
+ * `from` equals the previous `to`. After a gap, a `reset` or a lost connection, the client must resubscribe.
+ * Long requests (files, batches) are split up by `chunking.ts`.
  */
 import { z } from 'zod';
 import { CommandSchema } from '../domain/commands.ts';
@@ -26,21 +26,21 @@ import { type Planned, PlanParams, type Saved, SaveParams } from './files.ts';
 import type { Health } from './health.ts';
 import { Action, type Managed } from './membership.ts';
 
-/** Changes when viewer and workstation would no longer understand each other. */
+/** Incremented on incompatible protocol changes. */
 export const PROTOCOL_VERSION = 1;
 
-/** Records of one page of an archive at most. */
+/** Maximum number of records in an archive page. */
 export const MAX_PAGE = 200;
 
-/** Characters that can be searched for: nothing that jobs are known by is longer. */
+/** Maximum query length. No searchable job field is longer. */
 export const MAX_SEARCH = 1_024;
 
-/** A part of a list, the newest first. */
+/** One page of a list, newest first. */
 export type PageOf<R> = Readonly<{
   records: readonly R[];
-  /** What to ask for as `before` to read on; null: there is nothing older. */
+  /** The `before` value for the next page, or null on the last page. */
   next: number | null;
-  /** How many records there are in all. */
+  /** Total number of records. */
   length: number;
 }>;
 export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
@@ -48,29 +48,32 @@ export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
 export const Requests = {
   /** First request on a connection. */
   hello: z.object({ protocol: z.number() }),
-  /** Start the stream from nothing; replaces an earlier subscription of this connection. */
+  /** Starts the state stream from scratch, replacing any earlier subscription on this connection. */
   subscribe: z.object({}),
   /**
-   * Carry out a command. The same `key` again within a day gets the first answer, from any
-   * workstation. Refusals by a rule are results; `unavailable` and `unknownOutcome` are errors.
+   * Executes a command. Reusing `key` within a day returns the original result, on any workstation. Refusals
+   * are results; `unavailable` and `unknownOutcome` are errors.
    */
   execute: z.object({
-    // As REST has it: what is no well-formed text could not travel to the leader.
+    // The same restriction as in REST: an ill-formed string could not be forwarded to the leader.
     key: z.string().regex(/^[\x20-\x7e]{8,64}$/, 'must be 8 to 64 printable ASCII characters'),
     command: CommandSchema,
-    /** The name of whoever asks, where one was picked. */
+    /** The operator's name, if one is selected. */
     operator: line(80).optional(),
   }),
-  /** One record: with everything in it that was acknowledged before this was asked or, `local`, as it is there now. */
+  /**
+   * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
+   * be stale.
+   */
   read: z.object({
     table: z.enum(TABLES),
     id: Id,
     consistency: z.enum(['linearizable', 'local']).default('linearizable'),
   }),
   /**
-   * Records of an archive, the newest first: those in front of position `before`, or (null) the last ones. What comes in
-   * meanwhile is told by nothing but its consequences: whoever shows the newest asks again when `changes` arrive.
-   * Where records are large a page has fewer than `limit`; `next` tells whether there are more.
+   * Pages through an archive, newest first, from just before position `before` (null for the end). Archive
+   * appends are not pushed, so a client showing the latest page should refetch on `changes`. A page of large
+   * records may hold fewer than `limit`; check `next` for more.
    */
   page: z.object({
     archive: z.enum(ARCHIVES),
@@ -78,36 +81,36 @@ export const Requests = {
     limit: z.int().min(1).max(MAX_PAGE),
   }),
   /**
-   * Jobs of the archive that mention `text`, the newest first, those in front of position `before`, or (null) from the
-   * newest on. Looks for a moment, or until there are `limit`: `next` is where to go on, and says how far it came.
+   * Searches archived jobs for `text`, newest first, from just before position `before` (null for the end).
+   * Stops after `limit` matches or a short time budget; `next` is the position to resume from.
    */
   search: z.object({
     text: z.string().max(MAX_SEARCH),
     status: z.enum(['Done', 'Cancelled']).nullable(),
-    /** Finished or cancelled from the one moment to before the other. */
+    /** Completion time range: `from` inclusive, `to` exclusive. */
     from: z.number().nullable(),
     to: z.number().nullable(),
     before: z.int().nonnegative().nullable(),
     limit: z.int().min(1).max(MAX_PAGE),
   }),
-  /** Change who belongs to the shop, or get into one. Refusals are results. */
+  /** Changes membership or joins a shop. Refusals are results. */
   manage: z.object({ action: Action, operator: line(80).optional() }),
-  /** Look at a file: what it is, and what bringing it in would do. Changes nothing. */
+  /** Detects a file's format and previews its import. Changes nothing. */
   plan: PlanParams,
-  /** Keep records as a file where the user says: only where this viewer's own window can ask (the app). */
+  /** Exports to a file chosen in a save dialog. Desktop app only. */
   save: SaveParams,
-  /** What is set for the app on this computer: only where this viewer is the app's own window. */
+  /** Reads or changes local app settings. Desktop app only. */
   desktop: DesktopParams,
 } as const;
 export type RequestName = keyof typeof Requests;
-/** As a viewer sends them. */
+/** Request parameters as the client sends them. */
 export type Params<R extends RequestName> = z.input<(typeof Requests)[R]>;
 
 export type Results = {
   hello: Readonly<{ protocol: number; build: string }>;
   subscribe: Readonly<Record<string, never>>;
   execute: Answer;
-  /** `index`: of the state that it was read from. */
+  /** `index` is the applied index at the time of the read. */
   read: Readonly<{ index: number; record: Entities[TableName] | null }>;
   page: Page;
   search: Page<'jobs'>;
@@ -117,34 +120,34 @@ export type Results = {
   desktop: DesktopTold;
 };
 
-/** What went wrong, apart from refusals by a rule. */
+/** Request errors. Refusals are not errors. */
 export type ErrorCode =
-  /** The shape is wrong; `message` says what and where. */
+  /** Validation failed; `message` has the details. */
   | 'badRequest'
-  /** Certainly not applied. */
+  /** Definitely not applied. */
   | 'unavailable'
-  /** May or may not be applied; the same key again will tell. */
+  /** May have been applied. Retry with the same key to find out. */
   | 'unknownOutcome'
   | 'internal';
 export type Failure = Readonly<{ code: ErrorCode; message: string }>;
 
 export type Pushes = {
-  /** A part of the state at index `index`; the first has `first`, the last `done`. */
+  /** A chunk of the state at `index`. The first has `first` set and the last `done`. */
   state: Readonly<{ index: number; first: boolean; done: boolean; rows: readonly Change[] }>;
-  /** Everything that changed after `from` up to `to`. */
+  /** All changes after index `from`, up to and including `to`. */
   changes: Readonly<{ from: number; to: number; changes: readonly Change[] }>;
-  /** The stream was cut: subscribe anew. */
+  /** The stream was interrupted and the client must resubscribe. */
   reset: Readonly<{ reason: 'behind' | 'snapshot' }>;
   health: Health;
-  /** The app around this page (its menu, its tray) asks it to do something; nobody else does. */
+  /** The desktop app's menu or tray triggered a page action. */
   action: Readonly<{ id: PageActionId }>;
-  /** The app was asked to show this address of its page. */
+  /** The desktop app asks the page to navigate to this route. */
   go: Readonly<{ address: string }>;
 };
 export type PushName = keyof Pushes;
 export type Push = { [P in PushName]: Readonly<{ push: P; body: Pushes[P] }> }[PushName];
 
-/** The envelope of a request, before its parameters are checked. */
+/** A request whose parameters have not been validated yet. */
 export const Envelope = z.object({
   id: z.int().nonnegative(),
   request: z.enum([

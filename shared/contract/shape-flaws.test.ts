@@ -12,7 +12,7 @@ const spool = { type: 'spool.create', filament: { id: 'F1' }, totalMg: 1 };
 const long = 'x'.repeat(5_000);
 const many = (length: number) => Array.from({ length }, (_, n) => `t${n}`);
 
-/** What commands of a file may say that their schemas do not like. */
+/** Invalid commands that an import could produce. */
 const WRONG: readonly object[] = [
   ...['', long, 'a\nb', '\ud800', '__proto__'].map((id) => ({ ...printer, id })),
   ...['', long, 'a\nb', '\ud800'].map((maker) => ({ ...printer, maker })),
@@ -40,14 +40,14 @@ const WRONG: readonly object[] = [
 
 const issues = WRONG.flatMap((command) => SingleSchema.safeParse(command).error?.issues ?? []);
 
-describe('what a schema does not like of a command', () => {
-  it('is looked for in as many ways as there are', () => expect(issues.length).toBeGreaterThanOrEqual(60));
+describe("schema issues", () => {
+  it("are covered by at least 60 cases", () => expect(issues.length).toBeGreaterThanOrEqual(60));
 
   it.each(issues.map((issue) => [`${issue.path.join('.')} ${issue.message}`, issue] as const))(
-    'is said in both languages: %s',
+    "are formatted in both languages: %s",
     (_name, issue) => {
       const { message, why } = issueSaid(issue);
-      if (why === undefined) throw new Error(`${issue.code} at ${issue.path.join('.')} has no words`);
+      if (why === undefined) throw new Error(`${issue.code} at ${issue.path.join('.')} has no translation`);
       expect(flawWords(ENGLISH, why)).toBe(message);
       if (issue.code !== 'invalid_union') expect(message).toBe(issue.message);
       expect(message).toMatch(/^(must|is) (?!put)/);

@@ -1,6 +1,6 @@
 /**
- * What a schema of commands finds wrong with a value, as a code with its bounds. The schemas speak English, as programs
- * are told; a window says the same in its own language. Pure.
+ * Maps zod issues from command schemas to codes and bounds. The schemas' own messages are English, for API
+ * clients; the codes let the UI translate them.
  */
 import type { z } from 'zod';
 import type { en } from '../words/en/index.ts';
@@ -8,18 +8,18 @@ import type { Words } from '../words/words.ts';
 
 type Issue = z.core.$ZodIssue;
 type Texts = typeof en.imports.shape;
-/** `none`: it counts nothing that has a name. */
+/** `none` is for unitless numbers. */
 type Unit = keyof Texts['units'] | 'none';
 type Bare = Exclude<keyof Texts, 'units' | 'one' | 'longText' | 'whole' | 'least' | 'most'>;
 
-/** What is wrong with the kind or size of a value. Those of another program's file are `Bare`. */
+/** A value of the wrong type or size. Third-party files only produce a `SimpleKind`. */
 export type ShapeFlaw =
   | Readonly<{ kind: Bare }>
   | Readonly<{ kind: 'longText'; most: number }>
   | Readonly<{ kind: 'whole'; unit: Unit }>
   | Readonly<{ kind: 'least' | 'most'; bound: number; unit: Unit }>;
 
-/** A part of a sentence, which goes on after the place of the value: `must be at most 64 slots`. */
+/** Returns a fragment to follow the value's location: `must be at most 64 slots`. */
 export function shapeWords({ t }: Words, flaw: ShapeFlaw): string {
   switch (flaw.kind) {
     case 'longText':
@@ -45,7 +45,7 @@ function amountWords(t: Words['t'], amount: number, unit: Unit): string {
 const isMass = (name: string) => name.endsWith('Mg');
 const isMoment = (name: string) => name.endsWith('At');
 
-/** What a field counts or measures, by its name. */
+/** Infers a field's unit from its name. */
 function unitOf(name: string): Unit {
   switch (name) {
     case 'copies':
@@ -75,7 +75,7 @@ function unitOf(name: string): Unit {
   return name.endsWith('C') ? 'celsius' : 'none';
 }
 
-/** Of the forms that a value may have, what keeps it from the one that it comes closest to. */
+/** Resolves a union issue to the first issue of the closest-matching branch. */
 function innermost(issue: Issue): Issue {
   if (issue.code !== 'invalid_union') return issue;
   const depth = (issues: readonly Issue[]) => Math.max(...issues.map(({ path }) => path.length));
@@ -84,7 +84,10 @@ function innermost(issue: Issue): Issue {
   return first === undefined ? issue : innermost(first);
 }
 
-/** Null for what commands of a file do not come to. @param told of the schema of a single command */
+/**
+ * Returns null for issues that imported commands cannot produce.
+ * @param zodIssue from the schema of a single command
+ */
 export function shapeFlaw(told: Issue): ShapeFlaw | null {
   const issue = innermost(told);
   const name = issue.path.findLast((part) => typeof part === 'string') ?? '';

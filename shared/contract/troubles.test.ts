@@ -16,14 +16,14 @@ import {
 const GERMAN = createWords({ language: 'de', locale: 'de' });
 const CODES = Object.keys(CATALOGUE.en.troubles) as TroubleCode[];
 
-/** With everything filled in that its text asks for. */
+/** Builds an error with a value for each placeholder. */
 function filled(code: TroubleCode): Trouble {
   const names = [...CATALOGUE.en.troubles[code].matchAll(/\{\{(\w+)\}\}/g)].map(([, name = '']) => name);
   return { code, params: Object.fromEntries(names.map((name) => [name, `/${name}/`])) };
 }
 
-describe('what is in the way, or was found', () => {
-  it.each(CODES)('is said in German too: %s', (code) => {
+describe("system error messages", () => {
+  it.each(CODES)("translates %s into German", (code) => {
     const told = troubleWords(ENGLISH, filled(code));
     const german = troubleWords(GERMAN, filled(code));
     expect(german).not.toBe(told);
@@ -31,7 +31,7 @@ describe('what is in the way, or was found', () => {
     for (const name of Object.keys(filled(code).params)) expect(german).toContain(`/${name}/`);
   });
 
-  it('may be about another, which stands there without its full stop', () => {
+  it("nests another error without its full stop", () => {
     const what = trouble('logDamaged', { path: '1.db', what: trouble('endsInLine'), offset: 7 });
     const why = trouble('foundLies', { what, directory: '/damaged' });
     expect(troubleSaid(why)).toEqual({
@@ -43,56 +43,56 @@ describe('what is in the way, or was found', () => {
     );
   });
 
-  it('of a program that sends a sentence alone is shown as it came', () => {
+  it("falls back to the message if there is no code", () => {
     expect(saidWords(GERMAN, { message: 'The disk hums.' })).toBe('The disk hums.');
   });
 
-  it('of a newer program, which has a code that is not known here, is shown as it came', () => {
+  it("falls back to the message if the code is unknown", () => {
     const why = JSON.parse('{"code":"hums","params":{}}') as Trouble;
     expect(saidWords(GERMAN, { message: 'The disk hums.', why })).toBe('The disk hums.');
   });
 
   it.each([
     [
-      'inside it a code that is not known here',
+      'an unknown nested code',
       '{"code":"foundLies","params":{"what":{"code":"hums","params":{}},"directory":"/d"}}',
     ],
     [
-      'one deeper still',
+      'an unknown code nested two levels deep',
       '{"code":"chooseAnother","params":{"flag":"--x","what":{"code":"cannotAnswer","params":{"host":"h","port":1,"why":{"code":"hums","params":{}}}}}}',
     ],
-    ['a known code without what belongs in its text', '{"code":"locked","params":{"directory":"/d"}}'],
+    ['a known code with a missing parameter', '{"code":"locked","params":{"directory":"/d"}}'],
     [
-      'a known code inside it without what belongs in its text',
+      'a nested code with a missing parameter',
       '{"code":"foundLies","params":{"what":{"code":"damaged","params":{}},"directory":"/d"}}',
     ],
     ['a known code without any parameters', '{"code":"foundLies"}'],
     [
-      'inside it a known code without any parameters',
+      'a nested code without any parameters',
       '{"code":"foundLies","params":{"what":{"code":"empty"},"directory":"/d"}}',
     ],
-    ['something else where a name should be', '{"code":"damaged","params":{"path":null}}'],
-    ['a name that every object has', '{"code":"constructor","params":{}}'],
-  ])('of a newer program, with %s, is shown as it came', (_, sent) => {
+    ['a parameter of the wrong type', '{"code":"damaged","params":{"path":null}}'],
+    ['an Object.prototype key as the code', '{"code":"constructor","params":{}}'],
+  ])("falls back to the message given %s", (_, sent) => {
     const why = JSON.parse(sent) as Trouble;
     expect(saidWords(GERMAN, { message: 'The disk hums.', why })).toBe('The disk hums.');
   });
 
-  it('of a newer program, which tells more than is asked for here, is said in the language of the window', () => {
+  it("translates a known code that has extra parameters", () => {
     const why = JSON.parse('{"code":"damaged","params":{"path":"/d","since":7},"at":7}') as Trouble;
     expect(saidWords(GERMAN, { message: 'The disk hums.', why })).toBe('/d ist beschädigt.');
   });
 });
 
-describe('whatever was thrown', () => {
-  it('is one sentence in the language of the window', () => {
+describe("formatThrown", () => {
+  it("translates a SystemError", () => {
     const cause = new Troubled(trouble('locked', { directory: '/data', pid: 7 }));
     expect(cause.message).toBe('The data folder /data is in use by process 7.');
     expect(causeWords(ENGLISH, cause)).toBe(cause.message);
     expect(causeWords(GERMAN, cause)).toBe('Der Datenordner /data ist in Gebrauch durch den Prozess 7.');
   });
 
-  it('without words of its own is quoted, so that nobody takes it for the app’s own', () => {
+  it("quotes an untranslatable error to set it apart from the app’s own text", () => {
     for (const cause of [new Error('EIO: i/o error'), new Troubled('EIO: i/o error'), 'EIO: i/o error']) {
       expect(causeSaid(cause)).toEqual({ message: 'EIO: i/o error' });
       expect(causeWords(ENGLISH, cause)).toBe('EIO: i/o error');

@@ -1,6 +1,6 @@
 /**
- * What is in the way of a start, ends a workstation, or was found on its disk: codes with parameters, so that a window
- * says it in its own language. Logs, REST and the command line tell the same in English (`TroubleSaid.message`).
+ * Startup, storage and fatal errors. Each is a code with parameters, so that the UI can translate it. Logs,
+ * REST and the CLI use the English `ErrorReport.message`.
  */
 import { z } from 'zod';
 import { en } from '../words/en/index.ts';
@@ -11,23 +11,26 @@ import { messageOf } from './message-of.ts';
 
 type Texts = typeof en.troubles;
 export type TroubleCode = keyof Texts;
-/** What a text has to be filled in with: the names between its braces. */
+/** The `{{placeholder}}` names in a catalogue text. */
 type Blanks<T extends string> = T extends `${string}{{${infer Name}}}${infer Rest}`
   ? Name | Blanks<Rest>
   : never;
-/** Another one stands there without its full stop. */
+/** A nested error is inserted without its full stop. */
 type Fill = string | number | Trouble;
 type Params<C extends TroubleCode> = Readonly<Record<Blanks<Texts[C]>, Fill>>;
 
 export type Trouble = Readonly<{ code: TroubleCode; params: Readonly<Record<string, Fill>> }>;
 
-/** `why`: the same for any language; without it, or where it is not a `KnownTrouble`, only the message is known. */
+/**
+ * An English message with its translatable code. The message is the fallback if `why` is not a
+ * `KnownErrorDetail`.
+ */
 export type TroubleSaid = Readonly<{ message: string; why?: Coded | undefined }>;
 
-/** What this program says itself. */
+/** A report created by this process, so its code is known. */
 export type TroubleSaidHere = Readonly<{ message: string; why?: Trouble | undefined }>;
 
-/** One for which this program has words, and all that belongs in them, down to the last that stands in another. */
+/** Accepts an error that this version can format, checking nested errors and required parameters. */
 export const KnownTrouble: z.ZodType<Trouble> = z
   .object({
     code: z.enum(Object.keys(en.troubles) as TroubleCode[]),
@@ -35,31 +38,33 @@ export const KnownTrouble: z.ZodType<Trouble> = z
   })
   .refine(({ code, params }) => blanksOf(en.troubles[code]).every((name) => Object.hasOwn(params, name)));
 
-/** One of them, with what belongs in its text. */
+/** Builds an error detail, type-checking `params` against the code's placeholders. */
 export function trouble<C extends TroubleCode>(
   ...[code, params]: [Blanks<Texts[C]>] extends [never] ? [code: C] : [code: C, params: Params<C>]
 ): Trouble {
   return { code, params: params ?? {} };
 }
 
-/** One plain sentence, or a part of one. */
+/** Returns a sentence or a sentence fragment. */
 export function troubleWords(words: Words, { code, params }: Trouble): string {
   const fills = Object.entries(params).map(([name, fill]) => [
     name,
     typeof fill === 'object' ? troubleWords(words, fill).replace(/\.$/, '') : String(fill),
   ]);
-  // `trouble` has paired each code with its own parameters, which no type tells any more.
+  // `errorDetail` checked the parameters against the code, but the type no longer shows that.
   const say = words.t as (key: string, params: Readonly<Record<string, string>>) => string;
   return say(`troubles.${code}`, Object.fromEntries(fills) as Record<string, string>);
 }
 
-/** What was said, in the reader's language as far as this program knows how: a newer one may have kept it, or sent it. */
+/**
+ * Translates a report. Falls back to its English message, since a newer version may have stored or sent it.
+ */
 export function saidWords(words: Words, { message, why }: TroubleSaid): string {
   const known = KnownTrouble.safeParse(why);
   return known.success ? troubleWords(words, known.data) : message;
 }
 
-/** A failure that is told to whoever sits there. A text instead of one is a fault of the program, and has no other words. */
+/** An error shown to the user. A plain string indicates a bug and is not translated. */
 export class Troubled extends Error {
   readonly trouble: Trouble | null;
 
@@ -69,12 +74,12 @@ export class Troubled extends Error {
   }
 }
 
-/** One of them as it is told to everybody. */
+/** Pairs an error detail with its English message. */
 export function troubleSaid(why: Trouble): Required<TroubleSaidHere> {
   return { message: troubleWords(ENGLISH, why), why };
 }
 
-/** Whatever was thrown, as a window says it. What nobody has put into words is told in those of the program. */
+/** Formats any thrown value for the UI. Unexpected errors keep their original message. */
 export function causeWords(words: Words, cause: unknown): string {
   const why = troubleOf(cause);
   return why === null
@@ -82,7 +87,7 @@ export function causeWords(words: Words, cause: unknown): string {
     : troubleWords(words, why);
 }
 
-/** Whatever was thrown, as it is told to everybody. */
+/** Converts any thrown value to a report. */
 export function causeSaid(cause: unknown): TroubleSaidHere {
   const why = troubleOf(cause);
   return why === null ? { message: messageOf(cause) } : troubleSaid(why);

@@ -1,4 +1,7 @@
-/** What `/api/v1` and the welcome server's calls answer: the workstation documents it, a client parses with it. */
+/**
+ * Response schemas for `/api/v1` and the welcome server endpoints, used for both API documentation and
+ * client-side parsing.
+ */
 import { z } from 'zod';
 import { JOB_STATUSES } from '../domain/model.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The records as `/api/v2` answers them: each exactly as it is in the domain's `model.ts`. Amounts are whole numbers of
- * the unit in the field's name; times are epoch milliseconds.
+ * Record schemas for `/api/v2`, identical to the domain model. Amounts are integers in the unit that ends the
+ * field's name; times are epoch milliseconds.
  */
 import { z } from 'zod';
 import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
@@ -27,7 +27,7 @@ export const Activity = z
   })
   .meta({ id: 'Activity' }) satisfies z.ZodType<model.Activity>;
 
-/** Every kind by its name in paths. */
+/** Record schemas by URL path segment. */
 export const RECORDS = {
   filaments: Filament,
   spools: Spool,
@@ -38,7 +38,7 @@ export const RECORDS = {
 } as const;
 export type KindName = keyof typeof RECORDS;
 
-/** A page of a list. `next`: the cursor of what follows, or null at the end. */
+/** A page of a list. `next` is the cursor for the next page, or null at the end. */
 export const pageOf = (record: z.ZodType) =>
   z.object({ items: z.array(record), next: text.nullable(), index: whole });
 
@@ -46,7 +46,7 @@ const UndoConflict = z
   .object({ activity: text, refusal: z.object({ code: text, params: z.record(text, z.unknown()) }) })
   .meta({ id: 'UndoConflict', description: 'An activity in an undo list that was not undone, and why.' });
 
-/** What a write did: the record's id (`ids`: all of them, where there are several) and how it is now. */
+/** The response to a write: the record's id (`ids` if there are several) and its current state. */
 export const writtenOf = (record: z.ZodType) =>
   z.object({
     id: text,

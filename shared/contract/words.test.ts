@@ -5,7 +5,7 @@ import { LANGUAGES } from '../words/language.ts';
 import { createWords, ENGLISH } from '../words/words.ts';
 import { misfitWords, productName, sentence } from './words.ts';
 
-/** One of each; the compiler asks for a new one where a code is added. */
+/** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   duplicateId: { code: 'duplicateId', params: { kind: 'printer', id: 'MK4-1' } },
   notFound: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } },
@@ -58,7 +58,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   unreadable: { code: 'unreadable', params: {} },
 };
 
-/** One of each, likewise. */
+/** One example per mismatch code. */
 const MISFITS: { [C in MisfitCode]: Extract<Misfit, { code: C }> } = {
   otherPrinter: { code: 'otherPrinter', printer: 'P-1' },
   busy: { code: 'busy' },
@@ -79,15 +79,15 @@ const MISFITS: { [C in MisfitCode]: Extract<Misfit, { code: C }> } = {
   spoolElsewhere: { code: 'spoolElsewhere', printer: 'P-2' },
 };
 
-/** Of the machinery, and of texts that nobody filled in. */
+/** Matches Raft jargon, unfilled placeholders and missing translations. */
 const UNSAID =
   /undefined|\bNaN\b|\{\{|\}\}|\braft\b|leader|quorum|commit|\bterm\b|\blog\b|replica|cluster|\bnode\b|\bMg\b|(?:refusals|misfits|kinds)\.\w/iu;
 
 const SPOKEN = LANGUAGES.map((language) => createWords({ language, locale: language }));
 const [, german] = SPOKEN;
 
-describe.each(SPOKEN)('in $language', (words) => {
-  it.each(Object.values(EXAMPLES))('$code is a sentence that names what it is about', (refusal) => {
+describe.each(SPOKEN)("refusal messages in $language", (words) => {
+  it.each(Object.values(EXAMPLES))("formats refusal $code as a sentence that includes its ids", (refusal) => {
     const text = sentence(words, refusal);
     expect(text).toMatch(/^\p{Lu}.*\.$/u);
     for (const [name, value] of Object.entries(refusal.params))
@@ -95,7 +95,7 @@ describe.each(SPOKEN)('in $language', (words) => {
     expect(text).not.toMatch(UNSAID);
   });
 
-  it.each(Object.values(MISFITS))('$code is a reason that names what it is about', (misfit) => {
+  it.each(Object.values(MISFITS))("formats mismatch $code as a fragment that includes its parameters", (misfit) => {
     const text = misfitWords(words, misfit);
     expect(text).toMatch(/^\S.*[^.]$/u);
     for (const value of Object.values({ ...misfit, code: '', axis: '' }))
@@ -104,7 +104,7 @@ describe.each(SPOKEN)('in $language', (words) => {
   });
 });
 
-it('German is German', () => {
+it("translates every refusal and mismatch into German", () => {
   for (const refusal of Object.values(EXAMPLES))
     expect(sentence(german!, refusal)).not.toBe(sentence(ENGLISH, refusal));
   for (const misfit of Object.values(MISFITS))
@@ -114,17 +114,17 @@ it('German is German', () => {
   );
 });
 
-it('tells weights in grams, as they are', () => {
+it("formats weights as exact grams", () => {
   expect(sentence(ENGLISH, EXAMPLES.insufficientFilament)).toContain('12.5 g');
   expect(sentence(ENGLISH, EXAMPLES.insufficientFilament)).toContain('40 g');
 });
 
-it('tells nobody of a spool that has less than nothing free', () => {
+it("never reports a negative available weight", () => {
   const params = { spool: 'S-0007', availableMg: -5_000, requiredMg: 1_000 };
   expect(sentence(ENGLISH, { code: 'insufficientFilament', params })).not.toContain('-5');
 });
 
-it('a product is called by what is known of it', () => {
+it("productName omits an unknown maker", () => {
   const black = { material: 'PLA', colour: 'Galaxy Black' } as const;
   expect(productName({ maker: 'Prusament', ...black })).toBe('Prusament PLA Galaxy Black');
   expect(productName({ maker: '', ...black })).toBe('PLA Galaxy Black');

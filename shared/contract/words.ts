@@ -1,4 +1,4 @@
-/** The words for every refusal and reason, and for products, from the catalogue (`shared/words/`). */
+/** Formats refusals, mismatches and product names using the catalogue in `shared/i18n/`. */
 import type { Refusal, RefusalCode } from '../domain/answers.ts';
 import type { Misfit, MisfitCode } from '../domain/fit.ts';
 import type { Filament, Job } from '../domain/model.ts';
@@ -6,7 +6,7 @@ import type { Words } from '../words/words.ts';
 
 type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
 
-/** Free grams, which a weighing may have taken below nothing. */
+/** Clamps to zero, because a weighing can make the free amount negative. */
 const free = ({ grams }: Words, mg: number) => grams(Math.max(0, mg));
 
 const SENTENCES: { [C in RefusalCode]: (words: Words, params: Params<C>) => string } = {
@@ -102,26 +102,26 @@ const REASONS: { [C in MisfitCode]: (words: Words, misfit: Extract<Misfit, { cod
   spoolElsewhere: ({ t }, { printer }) => t('misfits.spoolElsewhere', { printer }),
 };
 
-/** A reason why a job does not fit, as a part of a sentence. */
+/** Formats a reason why a job does not fit, as a sentence fragment. */
 export function misfitWords(words: Words, misfit: Misfit): string {
-  // As below: each code with its own words.
+  // See the cast in `formatRefusal`.
   return (REASONS[misfit.code] as (words: Words, misfit: Misfit) => string)(words, misfit);
 }
 
-/** One plain sentence that says why a command was refused. */
+/** Returns a sentence explaining why a command was refused. */
 export function sentence(words: Words, refusal: Refusal): string {
-  // The table pairs each code with its own parameters; the compiler cannot see that across a union.
+  // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
   const say = SENTENCES[refusal.code] as (words: Words, params: Refusal['params']) => string;
   return say(words, refusal.params);
 }
 
-/** What a job asks of a spool: `PETG Orange`, or where it names one, that. */
+/** Returns the job's spool id if it has one, otherwise its material and colour: `PETG Orange`. */
 export function asksWords({ spool, material, colour }: Pick<Job, 'spool' | 'material' | 'colour'>): string {
   if (spool !== null) return spool;
   return [material, colour].filter((word) => word !== null).join(' ');
 }
 
-/** `Prusament PLA Galaxy Black`. */
+/** For example `Prusament PLA Galaxy Black`. */
 export function productName({
   maker,
   material,

@@ -1,4 +1,4 @@
-/** What a command changed, told so that people can read it and take it back: fields before and after. */
+/** Computes the before and after values that the activity log records for display and undo. */
 import type { Draft } from './draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
 import type { FieldMap } from './fields.ts';
@@ -15,7 +15,7 @@ function isDerived(table: Told, name: string): boolean {
   return fields[name]?.derived === true;
 }
 
-/** What the command under way changed. */
+/** Returns the changes made by the current command. */
 export function told(draft: Draft): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
@@ -36,7 +36,7 @@ export function leftAs({ after }: ActivityChange): readonly (readonly [string, u
   return Object.entries(after ?? {});
 }
 
-/** What differs between two states of a record; nothing where nothing that is told does. */
+/** Diffs two versions of a record. Returns an empty list if no logged field differs. */
 export function difference(table: Told, id: Id, before: object, after: object): readonly ActivityChange[] {
   const was: Record<string, unknown> = {};
   const is: Record<string, unknown> = {};
@@ -49,11 +49,11 @@ export function difference(table: Told, id: Id, before: object, after: object): 
     is[name] = now;
     differs = true;
   }
-  // With its keys in order, as it is written: nothing has to be sorted then.
+  // The keys are already in canonical order.
   return differs ? [{ after: is, before: was, id, table }] : [];
 }
 
-/** Whether two fields say the same: values, or lists of them. */
+/** Compares two field values, which may be scalars or lists. */
 export function same(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   return Array.isArray(one) && Array.isArray(other) && JSON.stringify(one) === JSON.stringify(other);

@@ -1,4 +1,7 @@
-/** What `apply` answers. Refusals are codes with parameters; the edge words them (`shared/contract/words.ts`). */
+/**
+ * The results of `apply`. Refusals are codes with parameters, formatted by
+ * `shared/contract/refusal-messages.ts`.
+ */
 import type { Misfit } from './fit.ts';
 import type { JobStatus } from './model.ts';
 import type { Id } from './text.ts';
@@ -10,7 +13,7 @@ type Of<Code extends string, Params extends Readonly<Record<string, unknown>>> =
   params: Readonly<Params>;
 }>;
 
-/** Every rule that can refuse a command, with what its sentence needs. */
+/** Every reason for refusing a command, with its message parameters. */
 export type Refusal =
   | Of<'duplicateId', { kind: Kind; id: Id }>
   | Of<'notFound', { kind: Kind; id: Id }>
@@ -19,25 +22,25 @@ export type Refusal =
   | Of<'duplicateProduct', { id: Id }>
   | Of<'inUse', { kind: Kind; id: Id; by: 'jobs' | 'spools' }>
   | Of<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
-  /** Of a material, in one colour or (empty) in any. */
+  /** An empty `colour` means any colour. */
   | Of<'insufficientStock', { material: string; colour: string; availableMg: number; requiredMg: number }>
   | Of<'printerBusy', { printer: Id; job: Id }>
   | Of<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
-  /** The job leaves it open, and nobody said. */
+  /** Neither the job nor the command specifies it. */
   | Of<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' }>
-  /** The job asks for another one. */
+  /** The job specifies a different one. */
   | Of<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | Of<'doesNotFit', { job: Id; printer: Id; reasons: readonly Misfit[] }>
-  /** It stands still until somebody lets it go on. */
+  /** The job is on hold. */
   | Of<'held', { job: Id }>
-  /** It is done or cancelled: only its words can change. */
+  /** The job is done or cancelled, so only its descriptive fields can change. */
   | Of<'over', { job: Id }>
-  /** While copies of it are being printed, this cannot change. */
+  /** The field is locked while the job is printing. */
   | Of<'running', { job: Id; field: string }>
   | Of<'tooFewCopies', { job: Id; copies: number }>
-  /** So many were made in this print already. */
+  /** The print already has this many spool changes. */
   | Of<'tooManySpoolChanges', { job: Id; changes: number }>
-  /** A job names a spool or a material. */
+  /** A job must specify a spool or a material. */
   | Of<'noMaterial', Readonly<Record<string, never>>>
   | Of<'slotTaken', { printer: Id; slot: number; spool: Id }>
   | Of<'noSuchSlot', { printer: Id; slots: number }>
@@ -50,11 +53,11 @@ export type Refusal =
   | Of<'notInQueue', { job: Id }>
   | Of<'notUndoable', { activity: Id }>
   | Of<'changedSince', { kind: Kind; id: Id }>
-  /** One of several, counted from 0: nothing was done. */
+  /** Command `at` (0-based) was refused, so the whole batch had no effect. */
   | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
-  /** Workstations of this shop do not know such a command yet. */
+  /** Some workstations in the shop do not support this command yet. */
   | Of<'tooNew', Readonly<Record<string, never>>>
-  /** The leader let something through that this version cannot read. Never expected. */
+  /** The leader accepted a command that this version cannot parse. Should never happen. */
   | Of<'unreadable', Readonly<Record<string, never>>>;
 
 export type RefusalCode = Refusal['code'];
@@ -75,11 +78,11 @@ export type Accepted = Readonly<{
 
 export type Answer = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok: false; refusal: Refusal }>;
 
-/** Who asked: the workstation's name, and the operator's where one was picked. */
+/** The origin of a command: the workstation's name, and the operator's if one was selected. */
 export type Actor = Readonly<{ operator: string; workstation: string }>;
 
 /**
- * What the log adds to a command: its leader's wall time (epoch ms), its index, who asked, and whose rules apply.
- * `position`: which one of several it is, from 0.
+ * Log metadata for a command: the leader's wall time (epoch ms), log index, rules version and actor.
+ * `position` is its 0-based index in a batch.
  */
 export type Meta = Readonly<{ at: number; index: number; version: number; actor: Actor; position?: number }>;

@@ -1,4 +1,4 @@
-/** What holds after every command, whatever the order of commands. */
+/** Invariants that hold after every command, in any order. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -38,7 +38,7 @@ function freeze<T>(value: T): T {
 const text = (shop: Shop) =>
   canonical(TABLES.map((table) => [...shop[table]].sort(([a], [b]) => (a < b ? -1 : 1))));
 
-/** Plays a log on an empty shop. Commands, meta and all entities are frozen: to mutate one throws. */
+/** Applies a log to an empty shop. Commands, metadata and entities are frozen, so mutating them throws. */
 function play(
   log: readonly Command[],
   check: (step: Step) => void = () => undefined,
@@ -59,8 +59,8 @@ const always = (check: () => (step: Step) => void) =>
     { numRuns: 150 },
   );
 
-describe('after every command', () => {
-  it('no spool is negative or over its total, and its promises are those of its jobs', () => {
+describe("invariants after every command", () => {
+  it("a spool holds between zero and its total, and its reservations match its jobs", () => {
     always(() => ({ shop }) => {
       const counted = recount(shop);
       for (const spool of shop.spools.values()) {
@@ -72,7 +72,7 @@ describe('after every command', () => {
     });
   });
 
-  it('what is gone from a spool that nobody weighed is what prints say that they took from it', () => {
+  it("the amount missing from an unweighed spool equals the usage recorded by prints", () => {
     const unweighed = eventfulLogs.map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
     const takenMg = (print: Print, from: string) =>
       [...print.earlier, { spool: print.spool, usedMg: weighedMg(print) }]
@@ -90,8 +90,8 @@ describe('after every command', () => {
     );
   });
 
-  it('no gram is promised twice, unless what was there turned out to be less, or another thing', () => {
-    // What a scale says, what a print really took, and what is thrown away or renamed, is as it is.
+  it("filament is overbooked only by commands that correct the stock", () => {
+    // Weighings, actual usage, retirements and renames record facts, so they may overbook.
     const truths = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool', 'spool.retire'];
     always(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
@@ -105,7 +105,7 @@ describe('after every command', () => {
     });
   });
 
-  it('what jobs without a spool are promised is what their waiting copies need', () => {
+  it("material reservations equal the needs of waiting copies without a spool", () => {
     always(() => ({ shop }) => {
       const { demandedMg } = recount(shop);
       const kept = new Map([...shop.demands.values()].map(({ id, reservedMg }) => [id, reservedMg]));
@@ -113,10 +113,10 @@ describe('after every command', () => {
     });
   });
 
-  it('the sums of free grams, and where products are found, are what looking at everything tells', () => {
+  it("the free-grams and product indexes match a full scan", () => {
     always(() => ({ shop }) => {
       const free = freeByColour(shop);
-      // Those of which nothing is left, too: a sum that stayed behind is seen nowhere else.
+      // Include colours with no stock, or a stale sum would go unnoticed.
       for (const [material, colour] of NAMEABLE) {
         const mg = free.get(colourKey(material, colour)) ?? 0;
         expect([material, colour, shop.index.free.of(material, colour)]).toEqual([material, colour, mg]);
@@ -132,7 +132,7 @@ describe('after every command', () => {
     });
   });
 
-  it('a spool is in one slot, of the printer that says so too', () => {
+  it("a spool is in at most one slot, and the printer agrees", () => {
     always(() => ({ shop }) => {
       const told = new Set<string>();
       for (const { id, slots, loaded, retired } of shop.printers.values()) {
@@ -153,7 +153,7 @@ describe('after every command', () => {
     });
   });
 
-  it('a job is in the state that its copies say', () => {
+  it("job status is consistent with the copy counts", () => {
     always(() => ({ shop }) => {
       for (const { copies, done, running, status, completedAt } of shop.jobs.values()) {
         expect(done + running).toBeLessThanOrEqual(copies);
@@ -171,7 +171,7 @@ describe('after every command', () => {
     });
   });
 
-  it('a moved job stands right in front of the other one', () => {
+  it("a moved job comes directly before its target", () => {
     always(() => ({ command, answer, shop }) => {
       if (
         command.type !== 'job.move' ||
@@ -186,7 +186,7 @@ describe('after every command', () => {
     });
   });
 
-  it('what was done is on record with who did it, and gives the record that there is now', () => {
+  it("the activity log names the actor and replays to the current records", () => {
     always(() => {
       const mirror = new Map<string, Record<string, unknown>>();
       return ({ command, answer, filings, shop }) => {
@@ -206,7 +206,7 @@ describe('after every command', () => {
         for (const [key, fields] of mirror) {
           const [table, id] = [key.slice(0, key.indexOf('/')), key.slice(key.indexOf('/') + 1)];
           const entity = shop[table as 'jobs'].get(id) as Record<string, unknown> | undefined;
-          // Of every record after every command: `expect` is too slow for so many that are the very same.
+          // This runs for every field after every command, so skip the slow `expect` for identical values.
           for (const [name, value] of Object.entries(fields))
             if (entity?.[name] !== value) expect([key, name, entity?.[name]]).toEqual([key, name, value]);
         }
@@ -214,7 +214,7 @@ describe('after every command', () => {
     });
   });
 
-  it('at most one print runs on a printer, the one it names', () => {
+  it("a printer has at most one running print and references it", () => {
     always(() => ({ shop }) => {
       const counted = recount(shop);
       for (const printer of shop.printers.values()) {
@@ -225,7 +225,7 @@ describe('after every command', () => {
     });
   });
 
-  it('nothing retired is still needed, and no two filaments on offer are the same product', () => {
+  it("no retired record is in use, and active filaments are unique", () => {
     always(() => ({ shop }) => {
       const { openJobs, reservedMg, spools } = recount(shop);
       for (const { id, retired } of shop.printers.values())
@@ -250,7 +250,7 @@ describe('after every command', () => {
     });
   });
 
-  it('all records are still there under their ids, and a created one took an id that was free', () => {
+  it("records are never deleted and ids are never reused", () => {
     always(() => {
       const known = new Map<string, number>();
       return ({ command, answer, changes, shop }) => {
@@ -260,7 +260,7 @@ describe('after every command', () => {
           expect(known.has(`${table}/${answer.id}`)).toBe(false);
         }
         for (const table of TABLES) {
-          // Demands come and go with what is asked for.
+          // Demands are deleted once nothing is reserved.
           if (table === 'demands') continue;
           for (const entity of shop[table].values()) {
             const createdAt = 'createdAt' in entity ? entity.createdAt : 0;
@@ -286,8 +286,8 @@ describe('after every command', () => {
   });
 });
 
-describe('the same log', () => {
-  it('gives the same records and answers again', () => {
+describe("determinism", () => {
+  it("replaying a log gives the same records and results", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const first = play(log);
@@ -298,7 +298,7 @@ describe('the same log', () => {
     );
   });
 
-  it('gives the same answers whatever the order in which the records lie in memory', () => {
+  it("results do not depend on table iteration order", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const turned = new Tables();
@@ -322,8 +322,8 @@ describe('the same log', () => {
     );
   });
 
-  // A shop that apply touched by itself would show here too: the mirror would not have it.
-  it('gives a mirror that only sees the changes, as JSON, the same records', () => {
+  // Also catches `apply` mutating the shop directly, which the mirror would miss.
+  it("a mirror fed only the JSON changes has the same records", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const mirror = new Tables();
@@ -336,7 +336,6 @@ describe('the same log', () => {
   });
 });
 
-/** The same shop again, to try something on. */
 function copyOf(shop: Tables): Tables {
   const copy = new Tables();
   for (const table of TABLES)
@@ -349,7 +348,7 @@ function copyOf(shop: Tables): Tables {
   return copy;
 }
 
-/** All records, but for what is left of a start that was taken back: a print that never began, and its number. */
+/** Serialises all records except what an undone start leaves behind: its print and the print counter. */
 function withoutPrint(shop: Tables, begun: Print | undefined): string {
   if (begun === undefined) return text(shop);
   const left = copyOf(shop);
@@ -360,8 +359,8 @@ function withoutPrint(shop: Tables, begun: Print | undefined): string {
   return text(left);
 }
 
-describe('taking back', () => {
-  it('a list has the same effect as undoing its activities one by one', () => {
+describe("undo", () => {
+  it("undoing a list has the same effect as undoing its activities one by one", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const [together, oneByOne] = [new Tables(), new Tables()];
@@ -381,7 +380,7 @@ describe('taking back', () => {
     );
   });
 
-  it('right after it gives everything as it was, and taking that back what it was then', () => {
+  it("an immediate undo restores the previous state, and undoing that reapplies the command", () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     const undone = new Map<string, number>();
     fc.assert(
@@ -400,10 +399,11 @@ describe('taking back', () => {
             tried.commit(back.changes, back.filings);
             return back.answer.ok;
           };
-          // What is refused here would be refused by hand as well: a slot is taken, a promise cannot be given again.
+          // Undo obeys the same rules as a manual change: a slot may be taken, or a reservation no longer
+          // available.
           if (!takesBack(activity.id)) return;
           undone.set(command.type, (undone.get(command.type) ?? 0) + 1);
-          // A spool from which something else is printed stays where it is.
+          // A spool that another print is using stays loaded.
           const isShared = [...tried.prints.values()].some(
             ({ id, outcome, spool }) =>
               outcome === 'running' &&
@@ -431,7 +431,7 @@ describe('taking back', () => {
   });
 });
 
-it('the logs above reach every rule', () => {
+it("the generated logs cover every command outcome", () => {
   const reached = new Map<string, number>();
   for (const log of fc.sample(commandLogs, { numRuns: 1_500, seed: 1 })) {
     play(log, ({ command, answer }) => {
@@ -443,7 +443,7 @@ it('the logs above reach every rule', () => {
   expect(few).toEqual([]);
 });
 
-/** Each command as it can end; refusals that a test of its own shows are left out. */
+/** The possible outcomes of each command, except refusals that have their own test. */
 const EVERY_END = Object.entries({
   'filament.create': 'ok duplicateId duplicateProduct',
   'filament.edit': 'ok notFound duplicateProduct',

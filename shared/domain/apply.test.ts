@@ -9,7 +9,7 @@ import { type Change, TABLES } from './model.ts';
 import { Tables } from './tables.ts';
 import { metaOf } from './testing/meta.ts';
 
-/** Plays commands on an empty shop; every entity is frozen, so that a mutation throws. */
+/** Applies commands to an empty shop. Entities are frozen, so mutating them throws. */
 function play(
   inputs: readonly CommandInput[],
   after?: (shop: Tables, command: Command, changes: readonly Change[]) => void,
@@ -97,8 +97,8 @@ const command: fc.Arbitrary<CommandInput> = fc.oneof(
 );
 const commands = fc.array(command, { maxLength: 80 });
 
-describe('whatever is asked for', () => {
-  it('no spool goes negative, no gram is promised twice, and one print runs on a printer', () => {
+describe("for any command sequence", () => {
+  it("no spool goes negative or is overbooked, and a printer runs at most one print", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const open = new Map<string, number>();
@@ -117,7 +117,7 @@ describe('whatever is asked for', () => {
             expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
             expect(spool.reservedMg).toBe(sum('Queued', 'Running'));
             expect(spool.printingMg).toBe(sum('Running'));
-            // Only a scale may leave less than was promised; nothing promises more after that.
+            // Only a weighing may leave less than is reserved, and reservations cannot grow after that.
             const before = open.get(spool.id) ?? 0;
             if (spool.reservedMg > before) expect(spool.reservedMg).toBeLessThanOrEqual(spool.remainingMg);
             if (type === 'spool.weigh') expect(spool.reservedMg).toBe(before);
@@ -129,7 +129,7 @@ describe('whatever is asked for', () => {
     );
   });
 
-  it('no record vanishes or changes its name, and counts agree with what they count', () => {
+  it("no record is deleted or changes id, and derived counts are correct", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const sizes = new Map<string, number>();
@@ -157,7 +157,7 @@ describe('whatever is asked for', () => {
     );
   });
 
-  it('the same log gives the same records and answers, and its changes carry them whole', () => {
+  it("replay is deterministic, and the changes reproduce the state", () => {
     fc.assert(
       fc.property(commands, (inputs) => {
         const mirror = new Tables();
@@ -175,7 +175,7 @@ describe('whatever is asked for', () => {
 });
 
 describe('jobs', () => {
-  it('wait for a busy printer, and only one of them starts', () => {
+  it("can be queued for a busy printer but not started", () => {
     const { answers } = play([
       ...shopOfOne,
       job('J1', 100_000),
@@ -186,7 +186,7 @@ describe('jobs', () => {
     expect(answers.map(code)).toEqual(['ok', 'ok', 'ok', 'ok', 'ok', 'printerBusy']);
   });
 
-  it('are refused what open jobs hold already, saying what is left', () => {
+  it("cannot reserve filament held by open jobs, and report what is available", () => {
     expect(last(job('J1', 700_000), job('J2', 400_000))).toEqual({
       ok: false,
       refusal: {
@@ -196,7 +196,7 @@ describe('jobs', () => {
     });
   });
 
-  it('book their grams when done, give them back when cancelled', () => {
+  it("consume their reservation when done and release it when cancelled", () => {
     const { shop } = play([
       ...shopOfOne,
       job('J1', 200_000),
@@ -214,7 +214,7 @@ describe('jobs', () => {
     });
   });
 
-  it('that fall short after a weighing do not start', () => {
+  it("do not start if a weighing leaves too little filament", () => {
     expect(
       code(
         last(
@@ -235,20 +235,20 @@ describe('jobs', () => {
     expect(code(last(job('J1', 1), { type: 'job.finish', id: 'J1' }))).toBe('invalidTransition');
   });
 
-  it('get generated ids that step aside for chosen ones', () => {
+  it("skip ids that are taken when generating one", () => {
     const nameless = { ...job('', 1), id: undefined } as CommandInput;
     expect(last(job('J-0001', 1), nameless)).toEqual({ ok: true, id: 'J-0002' });
   });
 });
 
-describe('records in use', () => {
-  it('are not retired', () => {
+describe("retiring", () => {
+  it("is refused for records in use", () => {
     expect(code(last(job('J1', 1), { type: 'printer.retire', id: 'MK4' }))).toBe('inUse');
     expect(code(last(job('J1', 1), { type: 'spool.retire', id: 'S1' }))).toBe('inUse');
     expect(code(last({ type: 'filament.retire', id: 'F-0001' }))).toBe('inUse');
   });
 
-  it('once retired take no more jobs, but can be described', () => {
+  it("blocks new jobs but still allows edits", () => {
     expect(code(last({ type: 'printer.retire', id: 'MK4' }, job('J1', 1)))).toBe('retired');
     expect(
       code(last({ type: 'printer.retire', id: 'MK4' }, { type: 'printer.edit', id: 'MK4', note: 'sold' })),
@@ -257,7 +257,7 @@ describe('records in use', () => {
 });
 
 describe('products', () => {
-  it('are found again for an equal spool, whatever the letter case', () => {
+  it("are reused for a matching spool, ignoring case", () => {
     const { shop } = play([
       ...shopOfOne,
       {
@@ -272,7 +272,7 @@ describe('products', () => {
   });
 });
 
-describe('the shape of a command', () => {
+describe("CommandSchema", () => {
   const bad: [string, unknown][] = [
     ['nothing', undefined],
     ['an unknown type', { type: 'shop.burn' }],
@@ -292,7 +292,7 @@ describe('the shape of a command', () => {
       { ...shopOfOne[1], filament: { product: { material: ' ', colour: 'Oak' } } },
     ],
   ];
-  it.each(bad)('is refused for %s', (_what, value) => {
+  it.each(bad)("rejects %s", (_what, value) => {
     expect(CommandSchema.safeParse(value).success).toBe(false);
   });
 });

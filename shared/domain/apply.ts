@@ -1,6 +1,6 @@
 /**
- * The one function that decides what a command does. Depends on nothing but its arguments, so every
- * workstation that applies the same log comes to the same records.
+ * The state machine's transition function. It is pure, so all workstations that apply the same log reach the
+ * same state.
  */
 import type { Answer, Meta, UndoConflict } from './answers.ts';
 import { type Batch, type Command, COMMANDS, type SingleCommand } from './commands.ts';
@@ -13,10 +13,10 @@ import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './undo.ts';
 
-/** What a command did: whole new entities, and records for the archives. A refusal changes nothing. */
+/** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
 export type Applied = Readonly<{ answer: Answer; changes: readonly Change[]; filings: readonly Filing[] }>;
 
-/** Carries out a checked command on a shop, by the rules of `meta.version`. `state` is not touched. */
+/** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
 export function apply(state: State, command: Command, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
@@ -24,7 +24,7 @@ export function apply(state: State, command: Command, meta: Meta): Applied {
   return amount(draft, doOne(draft, command, meta));
 }
 
-/** `apply` for a batch, in steps, one a command: `state` has to stay as it is until the last. */
+/** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
   const draft = new Draft(state);
   return amount(draft, yield* doAll(draft, batch, meta));
@@ -55,7 +55,7 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
   return { answer: { ok: true, id: activities[0] ?? '', ids, conflicts }, changes: net, filings };
 }
 
-/** What a draft comes to, now that it is known how it was answered. */
+/** Collects the draft's changes, or discards them if the command was refused. */
 function amount(draft: Draft, answer: Answer): Applied {
   if (!answer.ok) return { answer, changes: [], filings: [] };
   fileFinishedJobs(draft);
@@ -69,7 +69,7 @@ function doOne(draft: Draft, command: SingleCommand, meta: Meta): Answer {
   return answer;
 }
 
-/** Up to the first that is refused: then nothing of it is done. */
+/** Stops at the first refusal, which fails the whole batch. */
 function* doAll(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, Answer> {
   const ids: Id[] = [];
   const begin = draft.filedSoFar('activity');
@@ -83,6 +83,6 @@ function* doAll(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefi
 }
 
 function decide(draft: Draft, { type, ...body }: SingleCommand, meta: Meta): Answer {
-  // The table pairs each type with the rule for its own body; the compiler cannot see that across a union.
+  // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
   return (COMMANDS[type] as unknown as CommandDefinition).handle(draft, body, meta);
 }

@@ -1,7 +1,7 @@
 import type { Archive } from './model.ts';
 import type { Id } from './text.ts';
 
-/** An archive as a list: for tests, and wherever there is little of it. */
+/** An array-backed archive, for tests and small data sets. */
 export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T> {
   readonly #records: T[] = [];
   readonly #newest = new Map<Id, T>();

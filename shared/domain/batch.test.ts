@@ -1,4 +1,3 @@
-/** Several commands at once: all of them, or none. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -18,8 +17,8 @@ const text = (shop: Tables) =>
     Array.from({ length: shop.archive.activity.length }, (_, n) => shop.archive.activity.at(n)),
   ]);
 
-describe('a batch', () => {
-  it('does what its commands would do one after the other, and files each', () => {
+describe("batch", () => {
+  it("equals applying its commands in sequence, and logs each one", () => {
     fc.assert(
       fc.property(commandLogs, fc.integer({ min: 0, max: 60 }), (log, at) => {
         const one = new Tables();
@@ -52,7 +51,7 @@ describe('a batch', () => {
     );
   });
 
-  it('queues jobs in the order in which they come, whatever their ids', () => {
+  it("queues jobs in batch order, regardless of their ids", () => {
     const play = new Play().do(printer('P1'), spool('S1'), {
       type: 'batch',
       commands: [job('C'), job('A'), job('B')] as never,
@@ -61,7 +60,7 @@ describe('a batch', () => {
     expect(queue.map(({ id }) => id)).toEqual(['C', 'A', 'B']);
   });
 
-  it('with one that is refused does nothing, and says which and why', () => {
+  it("changes nothing if a command is refused, and reports which and why", () => {
     const play = new Play().do(printer('P1'), spool('S1'));
     const before = text(play);
     const refusal = play.refusal({
@@ -75,7 +74,7 @@ describe('a batch', () => {
     expect(text(play)).toBe(before);
   });
 
-  it('has a limit, and holds no other batch', () => {
+  it("is limited in size and cannot be nested", () => {
     const many = (count: number) => ({
       type: 'batch',
       commands: Array.from({ length: count }, () => spool('S')),

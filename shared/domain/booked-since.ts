@@ -1,6 +1,6 @@
 /**
- * What was said of a print cannot be taken back where grams were booked in between that go by it: the print would name one
- * spool, and its grams be gone from another. What came in between has to be taken back first.
+ * A print activity cannot be undone if later usage depends on it: the print would name one spool while its
+ * filament was deducted from another. The later activity must be undone first.
  */
 import type { ActivityChange } from './activity.ts';
 import type { Print } from './model.ts';
@@ -8,8 +8,9 @@ import type { Id } from './text.ts';
 import { weighedMg } from './weighed.ts';
 
 /**
- * The id of a print for which those changes cannot be taken back any more, if there is one.
- * @param changes of one activity that was said of prints @param printOf a print as it is now
+ * Returns the id of a print whose later usage blocks undoing these changes, if any.
+ * @param changes the changes of one print activity
+ * @param printOf returns the current state of a print
  */
 export function bookedSince(
   changes: readonly ActivityChange[],
@@ -22,7 +23,7 @@ export function bookedSince(
   const respooled = prints.find(({ change }) => change.before !== null && 'spool' in change.before);
   if (respooled !== undefined)
     return hasTakenSince(respooled.print, respooled.change) ? respooled.print.id : undefined;
-  // An end that was taken back is booked again on the spool of then, which has to be the print's still.
+  // Redoing a print's end deducts from the original spool, so the print must still be using it.
   const isOfAnother = ({ table, id, before }: ActivityChange) =>
     table === 'spools' &&
     before !== null &&
@@ -31,12 +32,12 @@ export function bookedSince(
   return changes.some(isOfAnother) ? prints[0]?.print.id : undefined;
 }
 
-/** Whether a print has ended since its spool was changed, or a scale has told of it. */
+/** Whether the print has ended, or had usage recorded by a weighing, since its spool was changed. */
 function hasTakenSince(print: Print, { before, after }: ActivityChange): boolean {
   if (print.outcome !== 'running') return true;
-  // Where the change booked grams itself, it tells how many there were afterwards (`isAsLeft`).
+  // If the change itself recorded usage, the ordinary conflict check already compares `usedMg`.
   if (after !== null && 'usedMg' in after) return false;
-  // Else all that the print had taken then is in the longer list of its earlier spools.
+  // Otherwise all usage up to the change is in the longer of the two `earlier` lists.
   const { earlier: was = [] }: Partial<Print> = before ?? {};
   const earlier = was.length > print.earlier.length ? was : print.earlier;
   return weighedMg({ usedMg: print.usedMg, earlier }) !== 0;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { canonical } from './canonical.ts';
 
-/** The same data with every object's keys set in the opposite order. */
+/** Recursively reverses the key order of every object. */
 function turned(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(turned);
   if (typeof value !== 'object' || value === null) return value;
@@ -13,7 +13,7 @@ function turned(value: unknown): unknown {
   );
 }
 
-it('gives equal bytes for equal data, whatever the order of its keys', () => {
+it("produces the same output regardless of key order", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(canonical(turned(value))).toBe(canonical(value));
@@ -21,7 +21,7 @@ it('gives equal bytes for equal data, whatever the order of its keys', () => {
   );
 });
 
-it('gives JSON that says the same', () => {
+it("produces equivalent JSON", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(JSON.parse(canonical(value))).toEqual(JSON.parse(JSON.stringify(value)));
@@ -29,13 +29,13 @@ it('gives JSON that says the same', () => {
   );
 });
 
-it('orders keys by code unit and leaves out what is undefined', () => {
+it("sorts keys by code unit and omits undefined values", () => {
   expect(canonical({ b: 1, a: undefined, B: [{ z: null, y: 'é' }] })).toBe(
     '{"B":[{"y":"é","z":null}],"b":1}',
   );
 });
 
-it('writes text, keys and numbers as JSON does, whatever is in them', () => {
+it("encodes strings, keys and numbers like JSON.stringify", () => {
   const text = fc.string({
     unit: fc.oneof(fc.constantFrom('"', '\\', '\n', '\u007f', '\ud800', 'é'), fc.string()),
   });

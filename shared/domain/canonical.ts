@@ -1,8 +1,7 @@
 /**
- * JSON with the keys of every object sorted: equal values give equal bytes, however they came about.
- * Digests and comparisons of replicas are made of these bytes.
- *
- * @param value data as JSON knows it; what is undefined is left out, as `JSON.stringify` does
+ * Serialises to JSON with sorted keys, so that equal values give equal bytes. Used for digests and for
+ * comparing replicas.
+ * @param value JSON-compatible data; undefined properties are omitted, as in `JSON.stringify`
  */
 export function canonical(value: unknown): string {
   switch (typeof value) {
@@ -29,7 +28,7 @@ function object(value: object): string {
   return text === '' ? '{}' : `${text}}`;
 }
 
-/** Printable ASCII but for the quotation mark and the backslash: stands in JSON as it is. */
+/** Strings that need no escaping: printable ASCII other than quotes and backslashes. */
 const PLAIN = /^[ !#-[\]-~]*$/;
 
 function quoted(text: string): string {

@@ -1,4 +1,4 @@
-/** What the door lets in: shapes that are wrong never reach the log. */
+/** Command validation, which keeps malformed commands out of the log. */
 import { describe, expect, it } from 'vitest';
 import { CommandSchema, MAX_MG } from './commands.ts';
 
@@ -34,11 +34,11 @@ const taken = (value: unknown) => CommandSchema.safeParse(value).success;
 const because = (value: unknown) =>
   CommandSchema.safeParse(value).error?.issues.map(({ message }) => message);
 
-it('lets whole commands in as they are, and says the rest as it usually is', () => {
+it("preserves the fields of valid commands", () => {
   for (const sample of samples) expect(CommandSchema.parse(sample)).toMatchObject(sample);
 });
 
-describe('every required field', () => {
+describe("required fields", () => {
   const optional = ['id', 'note', 'maker', 'hex', 'printer', 'spool'];
   const required = samples.flatMap((sample) =>
     Object.keys(sample)
@@ -46,14 +46,14 @@ describe('every required field', () => {
       .map((field) => [String(sample['type']), field, sample] as const),
   );
 
-  it.each(required)('of %s: %s cannot be missing or of another type', (_type, field, sample) => {
+  it.each(required)("%s rejects a missing or mistyped %s", (_type, field, sample) => {
     for (const value of [undefined, null, true, [], {}, () => 1]) {
       expect(taken({ ...sample, [field]: value })).toBe(false);
     }
   });
 });
 
-describe('texts', () => {
+describe("text fields", () => {
   const refused: readonly (readonly [string, string])[] = [
     ['empty', ''],
     ['blank', ' \t '],
@@ -66,7 +66,7 @@ describe('texts', () => {
     ['a lone high surrogate', 'a\ud83d'],
     ['a lone low surrogate', '\udc00a'],
   ];
-  it.each(refused)('are refused when %s', (_what, text) => {
+  it.each(refused)("reject invalid input: %s", (_what, text) => {
     expect(taken({ ...job, id: text })).toBe(false);
     expect(taken({ ...job, file: text })).toBe(false);
     expect(taken({ ...filament, colour: text })).toBe(false);
@@ -74,11 +74,11 @@ describe('texts', () => {
     expect(taken({ ...printer, note: `x${text}x` })).toBe(text === '');
   });
 
-  it('are trimmed, and may be of any script', () => {
+  it("are trimmed and accept any script", () => {
     expect(CommandSchema.parse({ ...job, id: '  Kö-1 🧵 ' })).toMatchObject({ id: 'Kö-1 🧵' });
   });
 
-  it('have a greatest length', () => {
+  it("have a maximum length", () => {
     const limits = [
       [job, 'id', 64],
       [job, 'file', 1024],
@@ -95,7 +95,7 @@ describe('texts', () => {
     }
   });
 
-  it.each(['__proto__', 'constructor', 'prototype'])('are not taken as an id when %s', (id) => {
+  it.each(['__proto__', 'constructor', 'prototype'])("reject %s as an id", (id) => {
     expect(because({ ...job, id })).toEqual(['is a reserved word']);
     expect(taken({ ...job, printer: id })).toBe(false);
     expect(taken({ ...spool, filament: { id } })).toBe(false);
@@ -117,14 +117,14 @@ describe('weights', () => {
     12n,
     null,
   ];
-  it.each(absurd)('are not %s', (weight) => {
+  it.each(absurd)("cannot be %s", (weight) => {
     expect(taken({ ...job, weightMg: weight })).toBe(false);
     expect(taken({ ...spool, totalMg: weight })).toBe(false);
     expect(taken({ ...spool, remainingMg: weight })).toBe(false);
     expect(taken({ type: 'spool.weigh', id: 'S-1', remainingMg: weight })).toBe(false);
   });
 
-  it('may be nothing where a spool is empty, not where a job or reel is made', () => {
+  it("may be zero for a weighing, but not for a new job or spool", () => {
     expect(taken({ type: 'spool.weigh', id: 'S-1', remainingMg: 0 })).toBe(true);
     expect(because({ ...job, weightMg: 0 })).toEqual(['must be more than 0']);
     expect(because({ ...spool, totalMg: 0 })).toEqual(['must be more than 0']);
@@ -133,7 +133,7 @@ describe('weights', () => {
 });
 
 describe('products', () => {
-  it('are of any material that has a name, in capitals', () => {
+  it("accept any non-blank material and convert it to upper case", () => {
     expect(CommandSchema.parse({ ...filament, material: ' pla+ ' })).toMatchObject({ material: 'PLA+' });
     const longest = CommandSchema.parse({ ...filament, material: 'ß'.repeat(20) });
     expect(CommandSchema.parse(longest)).toEqual(longest);
@@ -142,7 +142,7 @@ describe('products', () => {
       expect(taken({ ...filament, material })).toBe(false);
   });
 
-  it('have colours, densities and amounts that there can be', () => {
+  it("reject invalid colours, densities and amounts", () => {
     const wrong: Record<string, unknown>[] = [
       { hex: '#GGG' },
       { hex: '#12345' },
@@ -157,7 +157,7 @@ describe('products', () => {
     for (const fields of wrong) expect(taken({ ...filament, ...fields })).toBe(false);
   });
 
-  it('have a colour like #1a2b3c or none', () => {
+  it("require hex colours of the form #1a2b3c", () => {
     expect(CommandSchema.parse({ ...filament, hex: '#AABBCC' })).toMatchObject({ hex: '#aabbcc' });
     for (const hex of ['red', '#abc', '#aabbccdd', '#gggggg', '#aabbcc\n']) {
       expect(taken({ ...filament, hex })).toBe(false);
@@ -165,7 +165,7 @@ describe('products', () => {
   });
 });
 
-describe('what is no command', () => {
+describe("rejects non-commands", () => {
   const strange: readonly unknown[] = [undefined, null, 0, '', 'job.start', [], [job], {}, { type: null }];
   it.each(strange)('%j', (value) => expect(taken(value)).toBe(false));
   it.each(['__proto__', 'constructor', 'toString', 'job', 'job.explode', 'JOB.START', ''])(
@@ -174,7 +174,7 @@ describe('what is no command', () => {
   );
 });
 
-it('drops fields that it does not know, traps among them', () => {
+it("drops unknown fields, including prototype pollution attempts", () => {
   const text =
     '{"type":"job.start","id":"J-1","retired":true,"__proto__":{"polluted":1},"constructor":{"x":1}}';
   const command: object = CommandSchema.parse(JSON.parse(text));

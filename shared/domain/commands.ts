@@ -58,40 +58,42 @@ export const Commands = Object.fromEntries(
   readonly [T in CommandType]: (typeof COMMANDS)[T]['schema'];
 };
 
-/** All of one import, or nothing of it: what an entry of the log, and a slice of the event loop, can take. */
+/**
+ * Maximum commands in a batch (one atomic import), sized to fit a log entry without stalling the event loop.
+ */
 export const MAX_BATCH = 1_000;
-/** Spools that several commands may make together: each of them is a record. */
+/** Maximum number of spool records that one batch may create. */
 export const MAX_MADE = 2_000;
-/** These look at all jobs, or at what was done: a thousand of them would hold everybody up. */
+/** These scan all jobs or read the archive, so a thousand of them would stall the state machine. */
 const ALONE: ReadonlySet<string> = new Set(['job.move', 'job.repeat', 'activity.undo']);
 
 export type CommandBody<T extends CommandType> = z.output<(typeof Commands)[T]>;
-/** A checked command that does one thing. */
+/** A validated command other than a batch. */
 export type SingleCommand = { [T in CommandType]: Readonly<{ type: T } & CommandBody<T>> }[CommandType];
-/** The same as a form may send it, before defaults and checks. */
+/** A single command before defaults and validation. */
 export type SingleInput = {
   [T in CommandType]: Readonly<{ type: T } & z.input<(typeof Commands)[T]>>;
 }[CommandType];
-/** Several that are carried out in their order, all of them or none. */
+/** Commands applied in order, atomically. */
 export type Batch = Readonly<{ type: 'batch'; commands: readonly SingleCommand[] }>;
-/** A checked command. */
+/** A validated command. */
 export type Command = SingleCommand | Batch;
-/** A command as somebody may send it. */
+/** A command before defaults and validation. */
 export type CommandInput = SingleInput | Readonly<{ type: 'batch'; commands: readonly SingleInput[] }>;
 
-/** The schema of each command that does one thing, with its `type`. */
+/** The schema of each single command, including its `type`. */
 const OPTIONS = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
 
 /**
- * A command that does one thing, told apart by `type`. Unknown fields are dropped. (Made in a loop, which the compiler cannot
- * follow: that each entry of `Commands` got its own `type` is what the loop says.)
+ * Any single command, discriminated by `type`. Unknown fields are dropped. The cast is needed because
+ * TypeScript cannot infer the union from a mapped array.
  */
 export const SingleSchema = z.discriminatedUnion('type', OPTIONS as never) as unknown as z.ZodType<
   SingleCommand,
   SingleInput
 >;
 
-/** Several commands, each of which is read by `single`. */
+/** Builds a batch schema that parses each command with `single`. */
 export const batchOf = (single: typeof SingleSchema) =>
   z.object({
     type: z.literal('batch'),
@@ -102,12 +104,12 @@ export const batchOf = (single: typeof SingleSchema) =>
       .refine((commands) => madeBy(commands) <= MAX_MADE, `must make at most ${MAX_MADE} spools`),
   });
 
-/** How many spools commands make: a few letters can ask for hundreds. */
+/** Counts the spools that the commands create. One small command can create hundreds. */
 export function madeBy(commands: readonly SingleCommand[]): number {
   return commands.reduce((sum, each) => sum + (each.type === 'spool.create' ? each.count : 0), 0);
 }
 
-/** Any command, or several at once. */
+/** Any single command or batch. */
 export const CommandSchema = z.discriminatedUnion('type', [
   ...OPTIONS,
   batchOf(SingleSchema),

@@ -1,9 +1,8 @@
-/** What a draft tells of the shop while its commands are under way. */
 import { expect, it } from 'vitest';
 import { Draft } from './draft.ts';
 import { job, Play, printer, spool } from './testing/play.ts';
 
-it('counts the jobs that its own changes leave open', () => {
+it("includes pending changes in openJobs", () => {
   const play = new Play().do(
     printer('P1'),
     spool('S1'),
@@ -22,7 +21,7 @@ it('counts the jobs that its own changes leave open', () => {
   expect(open()).toEqual(['NEW', 'OVER']);
 });
 
-it('looks at each thing that it filed once, however often it is asked for them', () => {
+it("indexes each archived record once, however many lookups follow", () => {
   const draft = new Draft(new Play());
   const rest = { at: 1, operator: '', workstation: '', action: '', note: '', undoes: null, changes: [] };
   let looks = 0;

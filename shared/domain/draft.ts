@@ -1,4 +1,4 @@
-/** What one command is about to change: reads see what it has put so far. */
+/** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
 import { ENTITIES, type EntityTable } from './entities.ts';
 import { FreeGrams } from './free-grams.ts';
 import type { Archived, ArchiveName, Change, Entities, Filing, Job, State, TableName } from './model.ts';
@@ -6,28 +6,27 @@ import { TABLES } from './model.ts';
 import { productKey, Products } from './products.ts';
 import type { Id } from './text.ts';
 
-/** A record that a command changed: as it was before, if there was one, and as it is now. */
+/** A record that a command changed, with its previous value if it existed. */
 export type Touched = {
   [T in TableName]: Readonly<{ table: T; id: Id; before: Entities[T] | undefined }>;
 }[TableName];
 
-/** What was put into one table. */
 type Put = Readonly<{ table: TableName; changes: Map<Id, Change> }>;
 
 const NONE: readonly never[] = [];
 
 export class Draft {
   readonly #state: State;
-  /** In the order of `TABLES`. Most commands touch one table of seven, and every node makes a draft for each. */
+  /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
   #put: readonly Put[] = NONE;
   readonly #filings: Filing[] = [];
-  /** The first so many of them by archive and id; made for who asks, and most commands do not. */
+  /** Indexes the first `count` appends by archive and id. Built lazily, since most commands never need it. */
   #filed: { count: number; readonly byId: Map<string, Filing['entity']> } | null = null;
   readonly #counts = { jobs: 0, prints: 0, activity: 0 };
-  /** What a record was before the command under way touched it, each time that it did: a batch has several commands. */
+  /** The previous value for each write by the current command. Reset between the commands of a batch. */
   #touched: Touched[] = [];
 
-  /** The filaments that it puts. */
+  /** Indexes the filaments written to this draft. */
   #products: Products | null = null;
   #free: FreeGrams | null = null;
 
@@ -35,7 +34,7 @@ export class Draft {
     this.#state = state;
   }
 
-  /** What may be promised of each material and colour. */
+  /** The amounts available to reserve, by material and colour. */
   get free(): FreeGrams {
     if (this.#free === null) {
       this.#free = new FreeGrams(this.#state.index.free);
@@ -44,12 +43,12 @@ export class Draft {
     return this.#free;
   }
 
-  /** The next command of a batch begins. */
+  /** Starts tracking the next command of a batch. */
   mark(): void {
     if (this.#touched.length > 0) this.#touched = [];
   }
 
-  /** What the command under way changed, in the order in which it first did. */
+  /** The records changed by the current command, in order of first write. */
   touched(): readonly Touched[] {
     if (this.#touched.length < 2) return this.#touched;
     const first = new Map<string, Touched>();
@@ -67,12 +66,12 @@ export class Draft {
       : ((changed.entity as Entities[T] | null) ?? undefined);
   }
 
-  /** As it was before all commands. */
+  /** Returns the record without this draft's changes. */
   original<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
     return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
   }
 
-  /** What there is of this id in an archive. */
+  /** Looks up an archived record, including pending appends. */
   filed<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
     const filed = (this.#filed ??= { count: 0, byId: new Map() });
     for (const filing of this.#filings.slice(filed.count))
@@ -83,42 +82,42 @@ export class Draft {
     );
   }
 
-  /** How many records an archive will have. */
+  /** The archive's length, including pending appends. */
   filedSoFar(archive: ArchiveName): number {
     return this.#state.archive[archive].length + this.#counts[archive];
   }
 
-  /** Whether an id was ever given away: no record takes one again. */
+  /** Whether the id has ever been used. Ids are never reused. */
   isTaken(table: EntityTable, id: Id): boolean {
     if (this.get(table, id) !== undefined) return true;
     return (table === 'jobs' || table === 'prints') && this.#state.archive[table].has(id);
   }
 
-  /** Every entity of a table, with what was put so far; for tables that stay small. */
+  /** Iterates a table, including pending changes. Use only for small tables. */
   *all<T extends TableName>(table: T): Generator<Entities[T]> {
     yield* this.#those(table, this.#state[table].keys());
     yield* this.#added(table);
   }
 
-  /** The filaments, retired ones among them, with this key (`productKey`). */
+  /** Filaments with this `productKey`, including retired ones. */
   *filamentsLike(product: string): Generator<Entities['filaments']> {
     const ids = new Set([
       ...this.#state.index.filamentsLike(product),
       ...(this.#products?.of(product) ?? NONE),
     ]);
-    // One of the shop's may be called otherwise by now.
+    // This draft may have renamed an indexed filament.
     for (const filament of this.#those('filaments', ids))
       if (productKey(filament) === product) yield filament;
   }
 
-  /** The queued and running jobs, in no order. */
+  /** The queued and running jobs, unordered. */
   *openJobs(): Generator<Entities['jobs']> {
     const changed = this.#of('jobs');
     for (const id of this.#state.index.openJobs()) {
       const job = changed?.has(id) === true ? undefined : this.original('jobs', id);
       if (job !== undefined) yield job;
     }
-    // One that was over may be open again.
+    // This draft may have reopened a finished job.
     for (const job of this.jobs()) if (job.completedAt === null) yield job;
   }
 
@@ -127,7 +126,7 @@ export class Draft {
     for (const print of this.#added('prints')) if (print.job === job) yield print;
   }
 
-  /** The prints under way that take from a spool. */
+  /** The running prints that use a spool. */
   runningFrom(spool: Id): readonly Entities['prints'][] {
     const ids = [...this.#state.index.runningFrom(spool)];
     for (const id of this.#of('prints')?.keys() ?? NONE) if (!ids.includes(id)) ids.push(id);
@@ -137,7 +136,7 @@ export class Draft {
       .filter((print) => print !== undefined);
   }
 
-  /** Jobs in the tables that were over before all commands, and the first so many of them. */
+  /** The number of finished, unarchived jobs. Like `oldestFinished`, it ignores this draft's changes. */
   finished(): number {
     return this.#state.index.finished();
   }
@@ -157,7 +156,6 @@ export class Draft {
       if (entity !== null && !this.#state[table].has(id)) yield entity as Entities[T];
   }
 
-  /** What was put into a table, if anything was. */
   #of(table: TableName): Map<Id, Change> | undefined {
     for (const put of this.#put) if (put.table === table) return put.changes;
     return undefined;
@@ -192,7 +190,7 @@ export class Draft {
     this.#set(change);
   }
 
-  /** Makes room for another job: nobody did anything to this one, and nothing is told of it. */
+  /** Writes a job that was re-ranked to make room for another. The change is left out of the activity log. */
   shift(job: Job): void {
     this.#set({ table: 'jobs', id: job.id, entity: job });
   }
@@ -201,7 +199,7 @@ export class Draft {
     this.#touched.push({ table, id, before } as Touched);
   }
 
-  /** Moves a record out of its table into the archive of that name. */
+  /** Moves a record from its table to the matching archive. */
   archive(table: 'jobs' | 'prints', id: Id): void {
     const entity = this.get(table, id);
     if (entity === undefined) return;
@@ -214,13 +212,13 @@ export class Draft {
     this.#counts[filing.archive] += 1;
   }
 
-  /** Files a job of the archive again as it is now. */
+  /** Appends a new version of an archived job. */
   refile(before: Job, after: Job): void {
     this.#touch('jobs', before.id, before);
     this.file({ archive: 'jobs', entity: after });
   }
 
-  /** The next free generated id of a table, such as `J-0042`. */
+  /** Generates the table's next unused id, such as `J-0042`. */
   newId(table: EntityTable): Id {
     let next = this.get('counters', table)?.next ?? 1;
     let id = generated(table, next);
@@ -234,7 +232,7 @@ export class Draft {
     for (const put of this.#put) for (const change of put.changes.values()) changes.push(change);
     return changes;
   }
-  /** The jobs that were put so far, each as it is now. */
+  /** The latest versions of the jobs written to this draft. */
   jobs(): readonly Job[] {
     const changes = this.#of('jobs');
     if (changes === undefined) return NONE;

@@ -1,4 +1,4 @@
-/** Rules of products: what one can buy. */
+/** Command handlers for filaments. */
 import type { Draft } from './draft.ts';
 import { createSchema, editSchema, newRecord } from './fields.ts';
 import { editableFilamentFields, filamentFields, type Product } from './filaments/schema.ts';
@@ -18,7 +18,7 @@ import {
 } from './rule.ts';
 import type { Id } from './text.ts';
 
-/** The product on offer that equals this one. */
+/** Finds the active filament with the same maker, material and colour. */
 function equalProduct(
   draft: Draft,
   product: Pick<Product, 'maker' | 'material' | 'colour'>,
@@ -33,7 +33,6 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
   return filament;
 }
 
-/** The product that equals this one, made if there is none. */
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
   return equalProduct(draft, product) ?? create(draft, draft.newId('filaments'), product, at);
 }

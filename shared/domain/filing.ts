@@ -1,22 +1,22 @@
-/** What goes into the archives with a command: what it changed, and jobs that have been over for long. */
+/** The archive appends that accompany a command: its activity, and old finished jobs. */
 import { told } from './activity.ts';
 import type { Meta } from './answers.ts';
 import type { SingleCommand } from './commands.ts';
 import type { Draft } from './draft.ts';
 import { isOver } from './indexes.ts';
 
-/** Finished jobs that stay in the tables, where every screen has them. */
+/** Number of finished jobs kept in the live tables, which every client holds. */
 export const RECENT_JOBS = 200;
-/** Moved with one command at most, so that none takes long: a shop that comes with many has them moved bit by bit. */
+/** Bounds the work per command. A large backlog is archived gradually. */
 const AT_ONCE = 4;
 
-/** Files what an accepted command did, if it changed anything. */
+/** Logs an accepted command, unless it changed nothing. */
 export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }: Meta): void {
   const changes = told(draft);
   if (changes.length === 0) return;
   draft.file({
     archive: 'activity',
-    // With its keys in order, as it is written: nothing has to be sorted then.
+    // The keys are already in canonical order.
     entity: {
       action: command.type,
       at,
@@ -30,7 +30,7 @@ export function fileActivity(draft: Draft, command: SingleCommand, { at, actor }
   });
 }
 
-/** Moves the jobs that were over first out of the tables, with their prints. */
+/** Archives the oldest finished jobs along with their prints. */
 export function fileFinishedJobs(draft: Draft): void {
   let tooMany = draft.finished() - RECENT_JOBS;
   let reopened = 0;

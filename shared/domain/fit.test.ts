@@ -8,7 +8,7 @@ import { commandLogs } from './testing/commands.ts';
 import { metaOf } from './testing/meta.ts';
 import { Play } from './testing/play.ts';
 
-it('a start anyway passes over what can be overruled, and over nothing else', () => {
+it("a forced start ignores exactly the overridable mismatches", () => {
   const passed = new Set<MisfitCode>();
   const stopped = new Set<MisfitCode>();
   fc.assert(
@@ -20,7 +20,7 @@ it('a start anyway passes over what can be overruled, and over nothing else', ()
         for (const printer of play.printers.values())
           for (const spool of play.spools.values()) {
             const filament = play.filaments.get(spool.filament);
-            if (filament === undefined) throw new Error('a spool is of a filament');
+            if (filament === undefined) throw new Error('spool has no filament');
             const codes = fit(job, printer, { spool, filament }).map(({ code }) => code);
             const start = {
               type: 'job.start',
@@ -32,7 +32,7 @@ it('a start anyway passes over what can be overruled, and over nothing else', ()
             const { answer } = apply(play, CommandSchema.parse(start), metaOf(9_999));
             const final = codes.filter((code) => !OVERRULABLE[code]);
             if (final.length > 0) expect([answer.ok, final]).toEqual([false, final]);
-            // Its grams may all be promised to jobs that ask for the material in another way.
+            // The spool's filament may be fully reserved by material or colour for other jobs.
             else if (!answer.ok)
               expect([answer.refusal.code, codes]).toEqual(['insufficientFilament', codes]);
             for (const code of codes) (answer.ok ? passed : stopped).add(code);

@@ -1,11 +1,12 @@
 /**
- * Whether a job fits a printer and a spool, with every reason why not. Pure and cheap: the queue asks it for each job
- * and printer, and a start asks it again. What runs there, grams and retirement are rules of the start itself.
+ * Checks whether a job fits a printer and spool, listing every mismatch. Pure and cheap: the queue calls it
+ * for each job and printer, and `job.start` calls it again. The start handler itself enforces busy printers,
+ * amounts and retirement.
  */
 import type { Filament, Job, Printer, Spool } from './model.ts';
 import { sameText } from './text.ts';
 
-/** One reason, as a code with what its words need. */
+/** A reason why a job does not fit, with its message parameters. */
 export type Misfit =
   | Readonly<{ code: 'otherPrinter'; printer: string }>
   | Readonly<{ code: 'busy' }>
@@ -27,8 +28,8 @@ export type Misfit =
 export type MisfitCode = Misfit['code'];
 
 /**
- * What a start with `anyway` passes over. Nobody can make grams, free a printer by a word or use what is retired, and
- * which printer or spool a job is for is changed at the job.
+ * The mismatches that a start with `anyway` ignores. It cannot override missing filament, a busy printer or a
+ * retired record, and a job's assigned printer or spool must be changed by editing the job.
  */
 export const OVERRULABLE: Readonly<Record<MisfitCode, boolean>> = {
   ...{ plate: true, maintenance: true, nozzle: true, plateType: true, volume: true, tag: true },
@@ -43,7 +44,7 @@ const AXES = [
   ['height', 'heightMm'],
 ] as const;
 
-/** Why a printer does not suit a job, whatever is loaded; what is not known of the printer does not stand in the way. */
+/** Checks a job against a printer, ignoring loaded spools. Unknown printer properties always match. */
 export function printerMisfits(job: Job, printer: Printer): Misfit[] {
   const reasons: Misfit[] = [];
   if (job.printer !== null && job.printer !== printer.id)
@@ -67,12 +68,11 @@ export function printerMisfits(job: Job, printer: Printer): Misfit[] {
   return reasons;
 }
 
-/** A spool with its product. */
 export type Reel = Readonly<{ spool: Spool; filament: Filament }>;
 
 /**
- * Why a spool does not suit a job on a printer.
- * @param freeMg what one more copy may take from it: `freeFor`
+ * Checks a spool against a job and printer.
+ * @param freeMg the amount available for one more copy, from `freeFor`
  */
 export function spoolMisfits(
   job: Job,
@@ -96,12 +96,15 @@ export function spoolMisfits(
   return reasons;
 }
 
-/** What a copy of a job may take from a spool: for the job's own spool what is promised to it counts as free. */
+/**
+ * The amount available on a spool for one copy. On the job's assigned spool, only running prints count
+ * against it.
+ */
 export function freeFor(job: Job, spool: Spool): number {
   return spool.remainingMg - (job.spool === spool.id ? spool.printingMg : spool.reservedMg);
 }
 
-/** Every reason why a copy of the job cannot start on this printer with this spool (null: none is there). */
+/** Lists every reason why a copy cannot start on this printer and spool (null if none is loaded). */
 export function fit(job: Job, printer: Printer, reel: Reel | null): readonly Misfit[] {
   const reasons = printerMisfits(job, printer);
   if (reel === null) return [...reasons, { code: 'noSpool' }];

@@ -1,42 +1,42 @@
-/** Free grams by material and colour, so that a promise has not to look at every spool. */
+/** Totals of unreserved filament by material and colour, so that a reservation need not scan every spool. */
 import type { Change, Entities, TableName } from './entities.ts';
 import type { Filament } from './filaments/schema.ts';
 import { lowerCase } from './letter-case.ts';
 import type { Spool } from './spools/schema.ts';
 import type { Id } from './text.ts';
 
-/** One material in one colour, whatever its letter case, or the material in any (`null`). */
+/** Key for a material and a case-insensitive colour. `null` means any colour. */
 export const colourKey = (material: string, colour: string | null): string =>
   JSON.stringify([material, colour && lowerCase(colour)]);
 
-/** Milligrams on a spool that nobody was promised; negative after a weighing that found less. */
+/** Unreserved milligrams on a spool. Negative if a weighing found less than is reserved. */
 export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>
   remainingMg - reservedMg;
 
-/** A spool that is short helps nobody, and harms none. */
+/** An overbooked spool counts as zero, so it does not reduce what other spools offer. */
 const gives = (spool: Spool | null | undefined) => (spool && !spool.retired ? Math.max(0, freeOn(spool)) : 0);
 
 type Called = Pick<Filament, 'material' | 'colour'>;
-/** Milligrams of one material: in any colour, and by the name of each in small letters. */
+/** Milligrams of one material, in total and by lower-case colour name. */
 type Sums = { any: number; readonly byColour: Map<string, number> };
 
-/** Sums over the spools in use, kept up from changes. */
+/** Incrementally maintained totals over the active spools. */
 export class FreeGrams {
   readonly #base: FreeGrams | ReadonlyMap<Id, Called>;
-  /** On top of other sums: the filaments that are called otherwise than there; null: it is gone. */
+  /** Filaments whose material or colour differs from the base totals. Null means deleted. */
   readonly #renamed = new Map<Id, Called | null>();
   readonly #filaments = new Map<Id, number>();
   readonly #materials = new Map<string, Sums>();
 
   /**
-   * @param base what the sums were before: a draft has its own on top of the shop's. For the shop's own, its table of
-   *   filaments: `take` has to be called before that is changed.
+   * @param base for a draft, the totals to build on. For the shop, its filaments table, in which case
+   * `update` must be called before the table changes.
    */
   constructor(base: FreeGrams | ReadonlyMap<Id, Called>) {
     this.#base = base;
   }
 
-  /** Free milligrams of a material, in one colour or in any. */
+  /** Unreserved milligrams of a material, in one colour or (null) all. */
   of(material: string, colour: string | null): number {
     const sums = this.#materials.get(material);
     const own = colour === null ? sums?.any : sums?.byColour.get(lowerCase(colour));
@@ -54,7 +54,7 @@ export class FreeGrams {
     return called === undefined ? this.#base.#calledOf(id) : called;
   }
 
-  /** @param before what the table had under that id */
+  /** @param before the record's previous value */
   take({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
     if (table === 'filaments') this.#takeFilament(id, entity);
     if (table !== 'spools') return;
@@ -79,7 +79,7 @@ export class FreeGrams {
     sums.byColour.set(colour, (sums.byColour.get(colour) ?? 0) + mg);
   }
 
-  /** A filament that is called otherwise takes what its spools give along. */
+  /** Moves a renamed filament's total to its new material and colour. */
   #takeFilament(id: Id, after: Called | null): void {
     const before = this.#calledOf(id);
     if (before?.material === after?.material && before?.colour === after?.colour) return;

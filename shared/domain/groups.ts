@@ -2,9 +2,11 @@ import type { Id } from './text.ts';
 
 const NONE: readonly Id[] = [];
 
-/** Ids by the id of what they belong to, in the order in which they came. */
+/** A multimap from an owner's id to member ids, in insertion order. */
 export class Groups {
-  /** Most have a single member, for which a set would take more memory than its record does. */
+  /**
+   * Most groups have one member, which is stored bare because a Set would use more memory than the record.
+   */
   readonly #members = new Map<Id, Id | Set<Id>>();
 
   of(owner: Id): Iterable<Id> {

@@ -1,4 +1,7 @@
-/** Ways into a shop's tables that spare looking at everything; kept up from changes, and no part of the state. */
+/**
+ * Secondary indexes over the shop's tables. They are maintained from changes and are not part of the
+ * replicated state.
+ */
 import { FreeGrams } from './free-grams.ts';
 import { Groups } from './groups.ts';
 import { Products } from './products.ts';
@@ -10,14 +13,14 @@ export const isOver = ({ status }: Pick<Job, 'status'>) => status === 'Done' || 
 type Over = Readonly<{ id: Id; at: number }>;
 const earlier = (one: Over, other: Over) =>
   one.at - other.at || (one.id < other.id ? -1 : one.id === other.id ? 0 : 1);
-/** Compares two jobs that are over, for `sort`: first which was so first. */
+/** Sorts finished jobs by completion time, oldest first. */
 export const overEarlier = (one: Job, other: Job) => earlier(whenOver(one), whenOver(other));
 const whenOver = ({ id, completedAt }: Job): Over => ({ id, at: completedAt ?? 0 });
 
-/** Jobs that are over, first those that were so first. */
+/** Finished jobs, oldest first. */
 class Finished {
   #sorted: Over[] = [];
-  /** Those before it are gone. */
+  /** Entries before this index have been removed. */
   #first = 0;
 
   get size(): number {
@@ -44,7 +47,7 @@ class Finished {
     this.#first = 0;
   }
 
-  /** Where it is, or belongs. */
+  /** Binary search for the entry's index or insertion point. */
   #place(one: Over): number {
     let [low, high] = [this.#first, this.#sorted.length];
     while (low < high) {
@@ -57,11 +60,11 @@ class Finished {
   }
 }
 
-/** Those that lead to ids. */
+/** The indexes that map to record ids. */
 export class IdIndexes implements Omit<Indexes, 'free'> {
   readonly #products = new Products();
   readonly #prints = new Groups();
-  /** Prints under way, by the spool that they take from. */
+  /** Running prints by spool. */
   readonly #running = new Groups();
   readonly #open = new Set<Id>();
   readonly #finished = new Finished();
@@ -85,7 +88,7 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
     return this.#finished.oldest(count);
   }
 
-  /** @param before what the table had under that id */
+  /** @param before the record's previous value */
   take({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
     switch (table) {
       case 'filaments':
@@ -114,7 +117,7 @@ export class IdIndexes implements Omit<Indexes, 'free'> {
 export class ShopIndexes extends IdIndexes implements Indexes {
   readonly free: FreeGrams;
 
-  /** @param filaments the shop's table: `take` has to be called before that is changed */
+  /** @param filaments the shop's table; `update` must be called before it changes */
   constructor(filaments: ReadonlyMap<Id, Filament>) {
     super();
     this.free = new FreeGrams(filaments);

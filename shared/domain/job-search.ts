@@ -1,36 +1,34 @@
-/** What jobs are searched by, the same in a window and in the archive of a workstation. */
+/** Job search, shared by the UI and the workstation's archive. */
 import type { Filament, Job, Print, Spool } from './model.ts';
 
-/** As it is looked for: small letters, no space around. */
 export const wantedIn = (search: string): string => search.trim().toLowerCase();
 
-/** What a job is known by. */
 type Known = Pick<
   Job,
   'id' | 'file' | 'printer' | 'spool' | 'note' | 'customer' | 'material' | 'colour' | 'print'
 >;
 
-/** What tells more of a job than it says itself. */
+/** Related records that a search also looks at. */
 export type Around = Readonly<{
   prints: Readonly<{ get: (id: string) => Pick<Print, 'printer'> | undefined }>;
   spools: ReadonlyMap<string, Pick<Spool, 'filament'>>;
   filaments: ReadonlyMap<string, Pick<Filament, 'maker' | 'material' | 'colour'>>;
 }>;
 
-/** What a filament is looked for by, in small letters. */
+/** A filament's searchable text, in lower case. */
 export const filamentText = ({
   maker,
   material,
   colour,
 }: Pick<Filament, 'maker' | 'material' | 'colour'>): string => `${maker} ${material} ${colour}`.toLowerCase();
 
-/** The words that are looked for; each may stand somewhere else. */
+/** Splits a query into terms, each of which may match a different field. */
 export const wordsIn = (wanted: string): readonly string[] =>
   wanted.split(/\s+/).filter((word) => word !== '');
 
 /**
- * Whether each of these words, in small letters, is in something that a job is known by; no words are in everything.
- * @param around says where a job for any printer was printed, and what is on its spool
+ * Whether every lower-case term occurs in one of the job's searchable fields. An empty list matches all jobs.
+ * @param context resolves the printer that ran the job and the filament on its spool
  */
 export function mentions(job: Known, words: readonly string[], around: Around): boolean {
   if (words.length === 0) return true;
@@ -49,12 +47,12 @@ export function mentions(job: Known, words: readonly string[], around: Around): 
   return left.every((word) => isIn(more, word));
 }
 
-/** When a job has to have been finished or cancelled: from the one moment to before the other; null: whenever. */
+/** A completion time range: `from` inclusive, `to` exclusive, null for unbounded. */
 export type During = Readonly<{ from: number | null; to: number | null }>;
 
 export const WHENEVER: During = { from: null, to: null };
 
-/** A job that is not over yet is so at no time that was asked for. */
+/** An unfinished job matches only the unbounded range. */
 export function isDuring({ completedAt }: Pick<Job, 'completedAt'>, { from, to }: During): boolean {
   if (from === null && to === null) return true;
   if (completedAt === null) return false;

@@ -1,4 +1,3 @@
-/** Orders: how many copies, for what, promised which grams, and what may still change about them. */
 import { describe, expect, it } from 'vitest';
 import { RECENT_JOBS } from './filing.ts';
 import { inQueueOrder } from './queue.ts';
@@ -11,32 +10,32 @@ const code = (refusal: unknown) => (refusal as { code?: string }).code;
 const start = (id: string, on: string, from: string) =>
   ({ type: 'job.start', id, printer: on, spool: from, cleared: true }) as const;
 
-describe('a job for any spool', () => {
-  it('is promised grams of its material, or of its colour', () => {
+describe("a job without an assigned spool", () => {
+  it("reserves filament by material or colour", () => {
     const play = shop();
     play.do(job('A', { copies: 12 }));
     expect(play.refusal(job('B', { weightMg: 801 * G }))).toEqual({
       code: 'insufficientStock',
       params: { material: 'PLA', colour: '', availableMg: 800 * G, requiredMg: 801 * G },
     });
-    // A kilogram of black is there; 1,200 g of any colour are promised, so 800 g of it are left.
+    // There is 1 kg of black, but 1,200 g of the 2 kg total is reserved, which leaves 800 g.
     expect(code(play.refusal(job('C', { colour: 'black', weightMg: 801 * G })))).toBe('insufficientStock');
     play.do(job('D', { colour: 'BLACK', weightMg: 800 * G }));
     expect(code(play.refusal(job('E', { spool: 'S2', weightMg: 1 })))).toBe('insufficientFilament');
   });
 
-  it('of one colour leaves the other colours to others', () => {
+  it("leaves other colours available if it requires one colour", () => {
     const play = shop().do(job('A', { colour: 'Black', copies: 10 }));
     expect(code(play.refusal(job('B', { colour: 'Black', weightMg: 1 })))).toBe('insufficientStock');
     play.do(job('C', { colour: 'Red', copies: 10 }));
     expect(code(play.refusal(job('D', { weightMg: 1 })))).toBe('insufficientStock');
   });
 
-  it('has to say what it is made of', () => {
+  it("must specify a material", () => {
     expect(shop().refusal(job('A', { material: null }))).toEqual({ code: 'noMaterial', params: {} });
   });
 
-  it('takes its grams from the spool that it is started on, and only what others leave there', () => {
+  it("moves its reservation to the spool it starts on, if that has enough unreserved", () => {
     const play = shop().do(job('A', { spool: 'S1', weightMg: 950 * G }), job('B', { copies: 2 }));
     expect(code(play.refusal(start('B', 'P1', 'S1')))).toBe('insufficientFilament');
     expect(play.refusal({ ...start('B', 'P1', 'S1'), anyway: true })).toEqual({
@@ -55,7 +54,7 @@ describe('a job for any spool', () => {
     ]);
   });
 
-  it('is started on what is loaded and fits, where nobody says from what', () => {
+  it("starts on a suitable loaded spool by default", () => {
     const play = shop().do(job('A', { colour: 'Red' }));
     expect(play.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
       code: 'unchosen',
@@ -68,7 +67,7 @@ describe('a job for any spool', () => {
 });
 
 describe('copies', () => {
-  it('run side by side, and the job is done with the last of them', () => {
+  it("can print in parallel, and the last one completes the job", () => {
     const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
     expect(play.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
     expect(play.refusal({ type: 'job.finish', id: 'A' })).toEqual({
@@ -83,7 +82,7 @@ describe('copies', () => {
     expect([...play.demands.values()]).toEqual([]);
   });
 
-  it('that fail are tried again, or given up', () => {
+  it("can be retried or abandoned after a failure", () => {
     const play = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
     play.do({ type: 'job.fail', id: 'A', usedMg: 30 * G });
     expect(play.job('A')).toMatchObject({ status: 'Queued', copies: 2, failed: 1 });
@@ -95,7 +94,7 @@ describe('copies', () => {
     expect([...play.demands.values()]).toEqual([]);
   });
 
-  it('may become more or fewer, never fewer than are printed or printing', () => {
+  it("can be edited, but not below the number done or printing", () => {
     const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), { type: 'job.finish', id: 'A' });
     play.do(start('A', 'P1', 'S1'));
     expect(play.refusal({ type: 'job.edit', id: 'A', copies: 1 })).toEqual({
@@ -111,7 +110,7 @@ describe('copies', () => {
     expect(stopped.do({ type: 'job.edit', id: 'B', copies: 1 }).job('B').status).toBe('Done');
   });
 
-  it('end with the job, booked as somebody says', () => {
+  it("are cancelled with the job, recording the given usage", () => {
     const play = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
     const cancel = { type: 'job.cancel', id: 'A' } as const;
     expect(code(play.refusal({ ...cancel, used: [{ print: 'P-0009', usedMg: 1 }] }))).toBe('notOfJob');
@@ -123,8 +122,8 @@ describe('copies', () => {
   });
 });
 
-describe('what a job is made of', () => {
-  it('cannot change while a copy runs; its words can', () => {
+describe("job.edit", () => {
+  it("locks requirements but not descriptions while a copy is printing", () => {
     const play = shop().do(job('A', { copies: 2 }), start('A', 'P1', 'S1'));
     for (const change of [{ weightMg: 1 }, { material: 'PETG' }, { spool: 'S2' }, { tags: ['dry'] }])
       expect(code(play.refusal({ type: 'job.edit', id: 'A', ...change }))).toBe('running');
@@ -138,7 +137,7 @@ describe('what a job is made of', () => {
     });
   });
 
-  it('moves its promise with it', () => {
+  it("moves the reservation when the spool or colour changes", () => {
     const play = shop().do(job('A', { copies: 5 }));
     play.do({ type: 'job.edit', id: 'A', spool: 'S1' });
     expect([play.spool('S1').reservedMg, play.demands.size]).toEqual([500 * G, 0]);
@@ -148,7 +147,7 @@ describe('what a job is made of', () => {
     expect(play.job('A').weightMg).toBe(100 * G);
   });
 
-  it('may become less even where a weighing found too little', () => {
+  it("can reduce the reservation on an overbooked spool", () => {
     const play = shop().do(job('A', { spool: 'S1', copies: 5 }), {
       type: 'spool.weigh',
       id: 'S1',
@@ -159,7 +158,7 @@ describe('what a job is made of', () => {
     expect(code(play.refusal({ type: 'job.edit', id: 'A', copies: 4 }))).toBe('insufficientFilament');
   });
 
-  it('is on record for ever once it is over, and its words can still change', () => {
+  it("changes only the descriptions of an archived job", () => {
     const play = shop().do(job('A'), { type: 'job.cancel', id: 'A' });
     for (let n = 0; n < RECENT_JOBS + 3; n++)
       play.do(job(`B${n}`, { weightMg: 1 }), { type: 'job.cancel', id: `B${n}` });
@@ -173,8 +172,8 @@ describe('what a job is made of', () => {
   });
 });
 
-describe('printing once more', () => {
-  it('is an order like the old one, also of what is in the archive', () => {
+describe("job.repeat", () => {
+  it("copies the inputs of the original job", () => {
     const play = shop().do(job('A', { copies: 2, nozzleUm: 600, note: 'x' }), {
       type: 'job.cancel',
       id: 'A',
@@ -190,7 +189,7 @@ describe('printing once more', () => {
     });
   });
 
-  it('asks for filament like that of the old spool where that is used up, and any printer where the old is gone', () => {
+  it("falls back to matching filament and any printer if the originals are retired", () => {
     const play = shop().do(job('A', { spool: 'S1', printer: 'P1' }), { type: 'job.cancel', id: 'A' });
     play.do(spool('S3'), { type: 'spool.retire', id: 'S1' }, { type: 'printer.retire', id: 'P1' });
     play.do({ type: 'job.repeat', id: 'B', job: 'A' });
@@ -214,12 +213,12 @@ describe('the queue', () => {
       job('E', { weightMg: 1 }),
     );
 
-  it('goes by priority, then due date, then as jobs came', () => {
+  it("sorts by priority, then due date, then creation order", () => {
     expect(order(queue())).toBe('BDCAE');
     expect(order(queue().do({ type: 'job.edit', id: 'E', dueAt: 7_000, priority: 1 }))).toBe('EBDCA');
   });
 
-  it('puts a job in front of another one, or last, and its due date stays what it is', () => {
+  it("moves a job before another or to the end without changing its due date", () => {
     const play = queue().do({ type: 'job.move', id: 'E', before: 'D' });
     expect(order(play)).toBe('BEDCA');
     expect(play.job('E').dueAt).toBeNull();
@@ -228,7 +227,7 @@ describe('the queue', () => {
     expect(order(play.do({ type: 'job.move', id: 'E', before: 'E' }))).toBe('ABDCE');
   });
 
-  it('has room for any number of moves to one place', () => {
+  it("supports any number of moves to the same position", () => {
     const play = queue();
     for (let n = 0; n < 60; n++) play.do({ type: 'job.move', id: n % 2 === 0 ? 'A' : 'E', before: 'C' });
     expect(order(play)).toBe('BDAEC');
@@ -237,7 +236,7 @@ describe('the queue', () => {
     expect(Math.max(...told.map((count) => count ?? 0))).toBe(1);
   });
 
-  it('does not start what is on hold', () => {
+  it("does not start a job on hold", () => {
     const play = shop().do(job('A'), { type: 'job.hold', id: 'A', held: true });
     expect(play.refusal(start('A', 'P1', 'S1'))).toEqual({ code: 'held', params: { job: 'A' } });
     play.do({ type: 'job.hold', id: 'A', held: false }, start('A', 'P1', 'S1'));

@@ -1,7 +1,7 @@
 /**
- * Rules of jobs: an order for a number of copies. Queued → Running while a copy is being printed → Queued again, or
- * Done with the last copy; Cancelled from either. Copies that wait are promised their grams (`promises.ts`); how a copy
- * is printed is told in `starts.ts` and `prints.ts`.
+ * Command handlers for jobs. A job goes from Queued to Running while a copy prints, then back to Queued, or
+ * to Done after the last copy. It can be Cancelled while queued or running. Waiting copies reserve filament
+ * (`reservations.ts`); `../prints/` handles the printing.
  */
 import { z } from 'zod';
 import type { Answer, Meta } from './answers.ts';
@@ -17,7 +17,7 @@ import { Id } from './text.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
-/** Of several in one entry each has its own, in their order: more than there can be of them (`MAX_BATCH`). */
+/** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_AN_ENTRY = 1_024;
 
 type Order = InputsOf<typeof jobFields>;
@@ -50,7 +50,7 @@ function placeOrder(
   return accept(id);
 }
 
-/** Why a job cannot name this printer or spool, or null. */
+/** Returns a refusal if the printer or spool is missing or retired, otherwise null. */
 function namesUnfit(draft: Draft, { printer, spool }: Pick<Job, 'printer' | 'spool'>): Answer | null {
   const [onPrinter, fromSpool] = [
     printer && draft.get('printers', printer),
@@ -63,13 +63,15 @@ function namesUnfit(draft: Draft, { printer, spool }: Pick<Job, 'printer' | 'spo
   return null;
 }
 
-/** One job more or less names a printer. */
 export function countOn(draft: Draft, printer: Id | null, by: 1 | -1): void {
   const counted = printer === null ? undefined : draft.get('printers', printer);
   if (counted !== undefined) draft.put('printers', { ...counted, openJobs: counted.openJobs + by });
 }
 
-/** An old job's spool may be empty or gone: then one like it will do. */
+/**
+ * If the original spool is retired or has too little left, the new job requires its material and colour
+ * instead.
+ */
 export const repeatJob = command(
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional() }),
   (draft, { id, job: old, copies }, meta) => {
@@ -116,7 +118,7 @@ export const editJob = command(editSchema(jobFields), (draft, { id, ...fields },
   return remake(draft, job, { ...job, ...given(withOrder(job, fields)) }, meta);
 });
 
-/** A new due date puts a job where that belongs. */
+/** A new due date also resets the date that the queue sorts by. */
 function withOrder(job: Job, fields: Partial<Job>): Partial<Job> {
   const { dueAt } = fields;
   return dueAt === undefined || dueAt === job.dueAt ? fields : { ...fields, orderDueAt: dueAt };
@@ -125,17 +127,17 @@ function withOrder(job: Job, fields: Partial<Job>): Partial<Job> {
 const given = (fields: Partial<Job>): Partial<Job> =>
   Object.fromEntries(Object.entries(fields).filter(([, value]: [string, unknown]) => value !== undefined));
 
-/** Puts the job that is wanted in place of the one before, with its promises. */
+/** Replaces a job with its edited version and updates its reservation. */
 function remake(draft: Draft, job: Job, wanted: Job, { at }: Meta): Answer {
   if (wanted.copies < Math.max(1, wanted.done + wanted.running))
     return refuse({ code: 'tooFewCopies', params: { job: job.id, copies: wanted.done + wanted.running } });
   const renamed = wanted.printer !== job.printer || wanted.spool !== job.spool;
-  // Its spool may be thrown away once its last copy prints from another.
+  // Its spool may have been retired while the last copy was printing from another.
   const asksMore = promisedMg(wanted) > promisedMg(job);
   const unfit = renamed || asksMore ? namesUnfit(draft, wanted) : null;
   if (unfit !== null) return unfit;
   promise(draft, job, -promisedMg(job));
-  // To ask for less of what is promised already needs nobody's leave, even where a weighing found too little.
+  // Shrinking a reservation is always allowed, even if the source is overbooked.
   if (isSameSource(job, wanted) && promisedMg(wanted) <= promisedMg(job))
     promise(draft, wanted, promisedMg(wanted));
   else {
@@ -149,7 +151,7 @@ function remake(draft: Draft, job: Job, wanted: Job, { at }: Meta): Answer {
   return accept(job.id);
 }
 
-/** Descriptions can always be edited, also of what is in the archive. */
+/** Only descriptive fields of an archived job can be edited. */
 function editFiled(draft: Draft, id: Id, fields: Partial<Job>): Answer {
   const job = draft.filed('jobs', id);
   if (job === undefined) return notFound('jobs', id);
@@ -167,7 +169,7 @@ export const holdJob = command(ById.extend({ held: z.boolean() }), (draft, { id,
   return edit(draft, 'jobs', id, { held });
 });
 
-/** The job, or why it cannot become `to` from where it is. */
+/** Returns the job if its status is in `from`, otherwise a refusal of the transition to `to`. */
 export function openJob(draft: Draft, id: Id, from: readonly JobStatus[], to: JobStatus): Job | Answer {
   const job = draft.get('jobs', id) ?? draft.filed('jobs', id);
   if (job === undefined) return notFound('jobs', id);
@@ -175,7 +177,7 @@ export function openJob(draft: Draft, id: Id, from: readonly JobStatus[], to: Jo
   return refuse({ code: 'invalidTransition', params: { job: id, from: job.status, to } });
 }
 
-/** Ends a job of which nothing runs or waits any more. */
+/** Completes a job that has no running or waiting copies. */
 export function close(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
   draft.put('jobs', { ...job, status, held: false, completedAt: at });
   countOn(draft, job.printer, -1);

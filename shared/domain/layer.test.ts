@@ -1,4 +1,3 @@
-/** What is only tried on top of a shop goes as it would in it, and leaves it alone. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -19,7 +18,7 @@ const text = (shop: State) =>
     Array.from({ length: shop.archive.jobs.length }, (_, n) => shop.archive.jobs.at(n)),
   ]);
 
-/** What the ways into the tables come to, for all that they can be asked for. */
+/** Collects the results of the index queries for comparison. */
 const found = ({ index, ...shop }: State) => ({
   open: [...index.openJobs()].sort(),
   finished: [index.finished(), index.oldestFinished(index.finished())],
@@ -30,7 +29,7 @@ const found = ({ index, ...shop }: State) => ({
     .map(({ material, colour }) => [index.free.of(material, colour), index.free.of(material, null)]),
 });
 
-it('does what the shop itself would, whatever is asked, and the shop stays as it was', () => {
+it("behaves like the real shop for any commands and leaves the base unchanged", () => {
   fc.assert(
     fc.property(commandLogs, fc.double({ min: 0, max: 1, noNaN: true }), (log, part) => {
       const [shop, below] = [new Tables(), new Tables()];
@@ -57,7 +56,7 @@ it('does what the shop itself would, whatever is asked, and the shop stays as it
   );
 });
 
-it('knows which jobs are over, also where one is taken up again on top', () => {
+it("tracks finished jobs when one is reopened in the overlay", () => {
   const below = new Play().do(printer('P1'), spool('S1'));
   for (const id of ['A', 'B'])
     below.do(

@@ -1,7 +1,4 @@
-/**
- * A shop with changes on top that it knows nothing of: for what is only tried. To begin one costs nothing, however much
- * the shop holds.
- */
+/** A copy-on-write view of a shop, for dry runs. Creating one takes constant time. */
 import { FreeGrams } from './free-grams.ts';
 import { IdIndexes, isOver, overEarlier } from './indexes.ts';
 import { LayeredTables } from './layered-tables.ts';
@@ -13,7 +10,7 @@ export class Layer extends LayeredTables implements State {
   readonly archive: FiledArchives;
   readonly #index: LayeredIndexes;
 
-  /** @param below has to stay as it is */
+  /** @param base must not change while the overlay is in use */
   constructor(below: State) {
     super(below);
     const { jobs, prints, activity } = below.archive;
@@ -25,7 +22,7 @@ export class Layer extends LayeredTables implements State {
     return this.#index;
   }
 
-  /** Puts on top what `apply` said changed. */
+  /** Writes the output of `apply` to the overlay. */
   commit(changes: readonly Change[], filings: readonly Filing[]): void {
     for (const change of changes) {
       this.#index.take(change);
@@ -35,14 +32,14 @@ export class Layer extends LayeredTables implements State {
   }
 }
 
-/** Those of the shop below, but for what is otherwise on top, and those of that. */
+/** Merges the base indexes with those of the overridden records. */
 class LayeredIndexes implements Indexes {
   readonly free: FreeGrams;
   readonly #below: State;
   readonly #tables: LayeredTables;
-  /** Of what was put on top alone. */
+  /** Indexes only the records written to the overlay. */
   readonly #above = new IdIndexes();
-  /** Jobs that are over below, and otherwise on top. */
+  /** Number of finished jobs in the base that the overlay overrides. */
   #replaced = 0;
 
   constructor(below: State, tables: LayeredTables) {
@@ -51,7 +48,7 @@ class LayeredIndexes implements Indexes {
     this.#tables = tables;
   }
 
-  /** To be called before the change is put. */
+  /** Must be called before the change is written. */
   take(change: Change): void {
     const { table, id } = change;
     const above = this.#tables[table].above(id);
@@ -96,7 +93,7 @@ function isOverIn({ jobs }: State, id: Id): boolean {
   return job !== undefined && isOver(job);
 }
 
-/** An archive with what is added to it here, which the one below is spared. */
+/** Wraps an archive so that appends do not reach the base. */
 function over<T extends Readonly<{ id: Id }>>(below: Archive<T>): Filed<T> {
   const added: T[] = [];
   const newest = new Map<Id, T>();

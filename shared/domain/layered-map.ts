@@ -1,9 +1,9 @@
-/** A table with changes on top, of which the one below is not told. In no order. */
+/** A copy-on-write view of a table. Iteration order is unspecified. */
 import type { Id } from './text.ts';
 
 export class LayeredMap<V extends object> implements ReadonlyMap<Id, V> {
   readonly #below: ReadonlyMap<Id, V>;
-  /** What is otherwise than below; null: it is gone. */
+  /** Null marks a deleted record. */
   readonly #above = new Map<Id, V | null>();
   #size: number;
 
@@ -23,7 +23,7 @@ export class LayeredMap<V extends object> implements ReadonlyMap<Id, V> {
     return this.get(id) !== undefined;
   }
 
-  /** What was put on top under that id; null: it was removed there; undefined: neither. */
+  /** Returns the overlay's own value: null if deleted, undefined if not overridden. */
   above(id: Id): V | null | undefined {
     return this.#above.get(id);
   }
@@ -32,7 +32,7 @@ export class LayeredMap<V extends object> implements ReadonlyMap<Id, V> {
     this.#above.set(id, value);
   }
 
-  /** What is put while this is gone through counts only where it was not reached yet. */
+  /** Writes during iteration affect only the entries not yet visited. */
   *entries(): MapIterator<[Id, V]> {
     const added = [...this.#above.keys()].filter((id) => !this.#below.has(id));
     for (const id of [...this.#below.keys(), ...added]) {

@@ -1,7 +1,7 @@
 import { LayeredMap } from './layered-map.ts';
 import type { Entities, Shop, TableName } from './model.ts';
 
-/** All tables of a shop, each with changes on top of which the shop is not told. */
+/** Copy-on-write views of all of a shop's tables. */
 export class LayeredTables implements Shop {
   readonly filaments;
   readonly spools;
@@ -21,7 +21,7 @@ export class LayeredTables implements Shop {
     this.demands = new LayeredMap(below.demands);
   }
 
-  /** A table as one of any: whoever puts something into it knows that it belongs there. */
+  /** Returns a table with a widened type. The caller must write only records that belong in it. */
   protected rows(table: TableName): LayeredMap<Entities[TableName]> {
     return this[table];
   }

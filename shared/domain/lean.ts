@@ -1,10 +1,10 @@
-/** Commands as they travel and are kept: without what a command means anyway where it does not say so. */
+/** Strips default values from commands before they are sent and stored. */
 import { z } from 'zod';
 import { field, same } from './activity.ts';
 import { type CommandInput, Commands, type SingleInput } from './commands.ts';
 import { Product } from './filaments/schema.ts';
 
-/** Every field of a command, in the order in which it is written, and what it is where nothing is said. */
+/** A command's fields in canonical order, with their defaults. */
 type Usual = readonly Readonly<{ name: string; meant: unknown }>[];
 
 const usualOf = ({ shape }: Readonly<{ shape: z.ZodRawShape }>): Usual =>
@@ -32,7 +32,7 @@ function without(value: object, usual: Usual): Record<string, unknown> {
   return left;
 }
 
-/** The shortest input that is parsed into this command. Two commands mean the same if these are equal. */
+/** Returns the shortest input that parses to the same command. Equivalent commands give equal results. */
 export function lean(command: CommandInput): CommandInput {
   if (command.type !== 'batch') return leanOne(command);
   return { commands: command.commands.map(leanOne), type: 'batch' };

@@ -8,10 +8,10 @@ import { sameText } from './text.ts';
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 
-describe('letter case', () => {
-  it('is that of Unicode 15.1 for every code point', () => {
+describe("case conversion", () => {
+  it("matches Unicode 15.1 for every code point", () => {
     const all = Array.from({ length: 0x110000 }, (_, point) => `${String.fromCodePoint(point)} `).join('');
-    // What `toLowerCase` and `toUpperCase` make of them in Electron 33, which has that version.
+    // Hashes of the built-in conversions in Electron 33, which has Unicode 15.1.
     expect(sha256(lowerCase(all))).toBe('25ae5c2d5cc51d50ce338c40c1dd503298a3d216549ba8a2d11047e7fd2d2bcb');
     expect(sha256(upperCase(all))).toBe('b0fceeb5c33344a089580f03b81964fa4b828153f3be7dc288551be8336697a5');
   });
@@ -27,11 +27,11 @@ describe('letter case', () => {
     'ΚΑΦΕ‘Σ',
     'ΑʼΣ',
     'PLA+ 🌈 – Silk',
-  ])('is what everybody expects of "%s"', (text) => {
+  ])("matches the built-in conversion of \"%s\"", (text) => {
     expect([lowerCase(text), upperCase(text)]).toEqual([text.toLowerCase(), text.toUpperCase()]);
   });
 
-  it('leaves alone in the rules what got another case only later', () => {
+  it("ignores case pairs added in later Unicode versions", () => {
     const [small, capital] = ['\u019b', '\ua7dc'];
     expect(MaterialName.parse(`pla ${small}`)).toBe(`PLA ${small}`);
     expect(sameText(small, capital)).toBe(false);

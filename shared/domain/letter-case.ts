@@ -1,12 +1,12 @@
 /**
- * Letter case as Unicode 15.1 has it, on any runtime. `toLowerCase` and `toUpperCase` go by the runtime's own tables, in
- * which letters go on getting another case (`ƛ` did in Unicode 16): workstations would make different records of one command.
- * What had its other case by then keeps it, by Unicode's Case Pair Stability; all else is left as it is.
+ * Case conversion pinned to Unicode 15.1. `toLowerCase` and `toUpperCase` use the runtime's tables, which
+ * keep gaining case pairs (`ƛ` in Unicode 16), so workstations could apply one command differently. Unicode's
+ * Case Pair Stability policy preserves existing pairs; all other characters are left unchanged here.
  */
 
 /**
- * Code points, in hexadecimal: what changes with case in Unicode 15.1 (`Changes_When_Casemapped`); and the first blocks,
- * accents, apostrophes and invisible marks, by which a `Σ` is seen to end a word.
+ * Hexadecimal code point ranges: `Changes_When_Casemapped` in Unicode 15.1, plus the first blocks, accents,
+ * apostrophes and invisible marks, which determine whether a `Σ` is word-final.
  */
 const SETTLED = `
   0-18c 18e-19a 19c-1a9 1ac-1b9 1bc-1bd 1bf 1c4-220 222-233 23a-254 256-257 259 25b-25c 260-261 263 265-266
@@ -23,16 +23,15 @@ const SETTLED = `
 `;
 
 const RUNS = new RegExp(`[${SETTLED.replace(/\w+/g, '\\u{$&}').replace(/\s/g, '')}]+`, 'gu');
-/** Of most texts every letter is settled, which is seen sooner. */
+/** Text without these characters is entirely stable and takes the fast path. */
 const BEYOND_LATIN = /[\u0180-\uffff]/;
 
 const lower = (text: string) => text.toLowerCase();
 const upper = (text: string) => text.toUpperCase();
 
-/** A text in small letters. */
 export const lowerCase = (text: string): string =>
   BEYOND_LATIN.test(text) ? text.replace(RUNS, lower) : lower(text);
 
-/** A text in capitals; it may be longer (`ß`). */
+/** The result may be longer than the input (`ß`). */
 export const upperCase = (text: string): string =>
   BEYOND_LATIN.test(text) ? text.replace(RUNS, upper) : upper(text);

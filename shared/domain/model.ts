@@ -20,7 +20,7 @@ export type ActivityChange = Readonly<{
   after: Readonly<Record<string, unknown>> | null;
 }>;
 
-/** What one command changed, for people: never changed itself. `id` is its number, from 1. */
+/** An immutable, user-facing record of what one command changed. `id` is a sequence number starting at 1. */
 export type Activity = Readonly<{
   id: Id;
   at: number;
@@ -29,66 +29,66 @@ export type Activity = Readonly<{
   /** The command's type. */
   action: string;
   note: string;
-  /** The activity that this one took back. */
+  /** The activity that this one undid. */
   undoes: Id | null;
   changes: readonly ActivityChange[];
 }>;
 
-/** What is over: finished jobs, their prints, and what was done. Only ever added to. */
+/** The record types of the append-only archives: finished jobs, their prints and the activity log. */
 export type Archived = Readonly<{ jobs: Job; prints: Print; activity: Activity }>;
 export type ArchiveName = keyof Archived;
 export const ARCHIVES = ['jobs', 'prints', 'activity'] as const satisfies readonly ArchiveName[];
 
-/** One of the archives, in the order in which things came in. A record that came in again counts as it is last. */
+/** An append-only list. If an id is appended again, its latest version wins. */
 export type Archive<T> = Readonly<{
-  /** How many records ever came in. */
+  /** Total number of appends. */
   length: number;
   has: (id: Id) => boolean;
   get: (id: Id) => T | undefined;
-  /** @param position from 0 to below `length` */
+  /** @param position 0-based, less than `length` */
   at: (position: number) => T | undefined;
-  /** The last records in front of `end`, which is none of the first, where they are kept as text. */
+  /** Returns the raw block of records just before position `end` (> 0). Only for archives stored as text. */
   stretch?: (end: number) => Stretch;
 }>;
-/** Some records on end as they are written, a line each: to be searched without being read. */
+/** Consecutive serialised records, one per line, which can be searched without parsing. */
 export type Stretch = Readonly<{
-  /** The position of the first. */
+  /** Position of the first record. */
   first: number;
   text: string;
 }>;
 
-/** What is found without looking at everything. Derived from the tables, so no part of the state. */
+/** Secondary indexes. They are derived from the tables and are not part of the replicated state. */
 export type Indexes = Readonly<{
-  /** What may be promised of each material and colour. */
+  /** The amounts available to reserve, by material and colour. */
   free: FreeGrams;
-  /** @param product its key (`productKey`) */
+  /** @param product a `productKey` */
   filamentsLike: (product: string) => Iterable<Id>;
   openJobs: () => Iterable<Id>;
-  /** How many jobs of the tables are over, and the first so many that were. */
+  /** The number of finished jobs that are not yet archived. */
   finished: () => number;
   oldestFinished: (count: number) => readonly Id[];
   printsOf: (job: Id) => Iterable<Id>;
-  /** Prints under way that take from a spool. */
+  /** The running prints that use a spool. */
   runningFrom: (spool: Id) => Iterable<Id>;
 }>;
 
-/** What a shop works with, by table. Iteration order is not part of the state and decides nothing. */
+/** The shop's live tables. Iteration order is not part of the state and must not affect any result. */
 export type Shop = Readonly<{ [T in TableName]: ReadonlyMap<Id, Entities[T]> }>;
 export type Archives = Readonly<{ [A in ArchiveName]: Archive<Archived[A]> }>;
 /** The state as `apply` sees it. */
 export type State = Shop & Readonly<{ archive: Archives; index: Indexes }>;
 
-/** The same where it is kept, and goes on changing. */
+/** A state that changes as commands are applied. */
 export type LiveState = State &
   Readonly<{
     /**
-     * The records as they are now, whatever happens to them from here on. Who works with many, one after the other, ends
-     * each: until then every change costs a little more. The others go by themselves.
+     * Takes a read snapshot that later changes do not affect. Each open snapshot slows writes slightly, so
+     * callers that take many should `end` them; others are released by garbage collection.
      */
     still: () => State & Readonly<{ end: () => void }>;
   }>;
 
-/** A record that goes into an archive. */
+/** A record to append to an archive. */
 export type Filing = {
   [A in ArchiveName]: Readonly<{ archive: A; entity: Archived[A] }>;
 }[ArchiveName];

@@ -1,4 +1,4 @@
-/** Rules of printers. */
+/** Command handlers for printers. */
 import { z } from 'zod';
 import { createSchema, editSchema, newRecord } from './fields.ts';
 import { printerFields } from './printers/schema.ts';
@@ -46,7 +46,7 @@ export const clearPrinter = command(ById, (draft, { id }) => {
   return accept(id);
 });
 
-/** Whoever puts a printer back to work has looked at its plate. A print that runs goes on. */
+/** Ending maintenance implies that the plate is clear. A running print is not affected. */
 export const maintainPrinter = command(ById.extend({ on: z.boolean() }), (draft, { id, on }) => {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);

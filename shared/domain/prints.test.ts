@@ -1,4 +1,3 @@
-/** Printing: what may start where, what becomes of plates and spools, and what is booked. */
 import { describe, expect, it } from 'vitest';
 import { MAX_SPOOL_CHANGES } from './prints.ts';
 import { job, Play, printer, spool } from './testing/play.ts';
@@ -16,8 +15,8 @@ const code = (refusal: unknown) => (refusal as { code?: string }).code;
 const start = (id: string, from = 'S1', on = 'P1') =>
   ({ type: 'job.start', id, printer: on, spool: from }) as const;
 
-describe('a start', () => {
-  it('says everything that is in its way at once', () => {
+describe("job.start", () => {
+  it("reports all mismatches at once", () => {
     const play = shop({ plate: 'PEI', tags: ['dry'], heightMm: 200, materials: ['PLA'] });
     play.do(job('X'), start('X'), { type: 'job.finish', id: 'X' }, spool('S3', {}, { material: 'PETG' }));
     play.do(
@@ -42,7 +41,7 @@ describe('a start', () => {
     play.do({ ...start('A'), anyway: true });
   });
 
-  it('waits for the plate, unless whoever starts says that it is clear', () => {
+  it("requires a clear plate, which the operator can confirm in the command", () => {
     const play = shop().do(job('A', { copies: 3 }), start('A'), { type: 'job.finish', id: 'A' });
     expect(play.printer('P1').state).toBe('plate');
     expect(code(play.refusal(start('A')))).toBe('doesNotFit');
@@ -55,7 +54,7 @@ describe('a start', () => {
     expect(code(play.refusal({ type: 'printer.clear', id: 'P1' }))).toBe('plateClear');
   });
 
-  it('is not possible in maintenance, while another runs, or on what is retired', () => {
+  it("is refused on a printer that is in maintenance, busy or retired", () => {
     const play = shop().do(job('A', { copies: 3 }), { type: 'printer.maintain', id: 'P1', on: true });
     expect(code(play.refusal({ ...start('A'), cleared: true }))).toBe('doesNotFit');
     play.do({ type: 'printer.maintain', id: 'P1', on: false }, start('A'));
@@ -67,7 +66,7 @@ describe('a start', () => {
     expect(code(play.refusal({ ...start('A', 'S1', 'P2'), anyway: true }))).toBe('retired');
   });
 
-  it('keeps to the printer and the spool that the job names', () => {
+  it("enforces the assigned printer and spool", () => {
     const play = shop().do(job('A', { printer: 'P1', spool: 'S1' }));
     expect(play.refusal(start('A', 'S1', 'P2'))).toMatchObject({
       code: 'notOfJob',
@@ -77,7 +76,7 @@ describe('a start', () => {
     play.do({ type: 'job.start', id: 'A' });
   });
 
-  it('puts its spool into the printer: into a free slot, else in place of the last one', () => {
+  it("loads the spool into a free slot, or else replaces the one in the last slot", () => {
     const play = shop().do(spool('S3'), job('A', { copies: 9 }));
     for (const from of ['S1', 'S2', 'S3'])
       play.do({ ...start('A', from), cleared: true }, { type: 'job.finish', id: 'A' });
@@ -85,7 +84,7 @@ describe('a start', () => {
     expect(play.spool('S2')).toMatchObject({ printer: null, slot: null, location: '' });
   });
 
-  it('warns of a spool that is printing elsewhere, and leaves it there', () => {
+  it("warns about a spool that is printing elsewhere and does not move it", () => {
     const play = shop().do(job('A', { copies: 2 }), start('A'));
     expect(play.refusal(start('A', 'S1', 'P2'))).toMatchObject({
       params: { reasons: [{ code: 'spoolElsewhere', printer: 'P1' }] },
@@ -95,8 +94,8 @@ describe('a start', () => {
   });
 });
 
-describe('another spool in the middle of a print', () => {
-  it('gives what is still missing, and each is booked what it gave', () => {
+describe("job.changeSpool", () => {
+  it("reserves the remainder on the new spool and deducts usage from each", () => {
     const play = shop().do(job('A', { weightMg: 300 * G }), { ...start('A'), cleared: true });
     play.do({ type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 120 * G });
     expect(play.spool('S1')).toMatchObject({
@@ -120,7 +119,7 @@ describe('another spool in the middle of a print', () => {
     });
   });
 
-  it('has to have that to spare', () => {
+  it("requires enough unreserved filament on the new spool", () => {
     const play = shop().do(
       job('A', { weightMg: 300 * G }),
       start('A'),
@@ -133,7 +132,7 @@ describe('another spool in the middle of a print', () => {
     expect(play.spool('S1').printingMg).toBe(300 * G);
   });
 
-  it('of several copies has to say which', () => {
+  it("requires a print id if several copies are running", () => {
     const play = shop().do(job('A', { copies: 2 }), start('A'), start('A', 'S2', 'P2'), spool('S3'));
     expect(code(play.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S3' }))).toBe('unchosen');
     expect(code(play.refusal({ type: 'job.fail', id: 'A' }))).toBe('unchosen');
@@ -143,7 +142,7 @@ describe('another spool in the middle of a print', () => {
 });
 
 describe('spools', () => {
-  it('are weighed with their reel, or without', () => {
+  it("can be weighed with or without the reel", () => {
     const play = shop().do({ type: 'spool.edit', id: 'S1', emptyReelMg: 250 * G });
     play.do({ type: 'spool.weigh', id: 'S1', grossMg: 700 * G, note: 'kitchen scale' });
     expect(play.spool('S1').remainingMg).toBe(450 * G);
@@ -161,7 +160,7 @@ describe('spools', () => {
     expect(play.spool('S2').remainingMg).toBe(500 * G);
   });
 
-  it('come by the dozen', () => {
+  it("can be created in bulk", () => {
     const play = new Play();
     const answer = play.try({ ...spool('x', { count: 12, location: 'Shelf 2' }), id: undefined } as never);
     expect(answer).toMatchObject({ ok: true, id: 'S-0001' });
@@ -171,7 +170,7 @@ describe('spools', () => {
     expect(play.refusal(spool('x', { count: 2 }))).toEqual({ code: 'oneId', params: { count: 2 } });
   });
 
-  it('move between slots and shelves, never into a slot that is taken', () => {
+  it("move between slots and shelves, but not into an occupied slot", () => {
     const play = shop();
     const move = (id: string, printer: string | null, slot: number | null, location = '') =>
       ({ type: 'spool.move', id, printer, slot, location }) as const;
@@ -192,7 +191,7 @@ describe('spools', () => {
     });
   });
 
-  it('that are back in use are of a filament that is', () => {
+  it("can be restored only if their filament is active", () => {
     const play = new Play().do(
       spool('S1'),
       { type: 'spool.retire', id: 'S1' },
@@ -207,15 +206,15 @@ describe('spools', () => {
   });
 });
 
-describe('a shop that is short', () => {
-  it('starts what was promised its grams before, as long as a spool has them', () => {
+describe("when filament runs short", () => {
+  it("starts a job with an existing reservation if the spool has enough for one copy", () => {
     const play = new Play().do(printer('P1'), spool('S1'), job('A', { copies: 10 }));
     play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 999_900 });
     play.do(start('A'), { type: 'job.finish', id: 'A' });
     expect(play.spool('S1').remainingMg).toBe(899_900);
   });
 
-  it('tries a copy again from a spool like the one that was thrown away', () => {
+  it("retries a copy on matching filament if its spool was retired", () => {
     const play = new Play().do(
       printer('P1'),
       spool('S1'),
@@ -230,7 +229,7 @@ describe('a shop that is short', () => {
   });
 });
 
-describe('a job that prints on after its spool was thrown away', () => {
+describe("a running job whose assigned spool was retired", () => {
   const printingOn = () =>
     new Play().do(
       ...[printer('P1'), spool('S1'), spool('S2'), job('A', { spool: 'S1' }), start('A')],
@@ -239,7 +238,7 @@ describe('a job that prints on after its spool was thrown away', () => {
     );
   const twice = { type: 'job.edit', id: 'A', copies: 2 } as const;
 
-  it('gets more copies only once that spool is back', () => {
+  it("accepts more copies only after the spool is restored", () => {
     const play = printingOn();
     expect(play.refusal(twice)).toEqual({ code: 'retired', params: { kind: 'spool', id: 'S1' } });
     play.do({ type: 'spool.restore', id: 'S1' }, twice);
@@ -256,10 +255,10 @@ describe('a job that prints on after its spool was thrown away', () => {
   });
 });
 
-describe('taking back', () => {
+describe("undo", () => {
   const last = (play: Play) => String(play.archive.activity.length);
 
-  it('an edit gives the fields that it changed, and is on record itself', () => {
+  it("restores the edited fields and is itself logged", () => {
     const play = shop().do({ type: 'printer.edit', id: 'P1', note: 'Hot end swapped', tags: ['dry'] });
     play.do({ type: 'activity.undo', id: last(play) });
     expect(play.printer('P1')).toMatchObject({ note: '', tags: [] });
@@ -272,7 +271,7 @@ describe('taking back', () => {
     expect(play.printer('P1').note).toBe('Hot end swapped');
   });
 
-  it('is refused where something else came after, and for an unknown activity', () => {
+  it("is refused after a later change, or for an unknown activity", () => {
     const play = shop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 * G });
     const weighing = last(play);
     play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 400 * G });
@@ -283,7 +282,7 @@ describe('taking back', () => {
     expect(code(play.refusal({ type: 'activity.undo', id: '9999' }))).toBe('notFound');
   });
 
-  it('puts nothing on hold that is over', () => {
+  it("does not put a finished job on hold", () => {
     const play = shop().do(
       job('A'),
       { type: 'job.hold', id: 'A', held: true },
@@ -294,7 +293,7 @@ describe('taking back', () => {
     expect(code(play.refusal({ type: 'activity.undo', id: release }))).toBe('over');
   });
 
-  it('meets the rules that a hand would: a slot may be taken meanwhile', () => {
+  it("is refused if the slot has since been taken, like a manual move", () => {
     const play = shop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 });
     play.do({ type: 'spool.move', id: 'S1', location: 'Shelf' });
     const move = last(play);
@@ -303,10 +302,10 @@ describe('taking back', () => {
   });
 });
 
-describe('a weighing while a print runs', () => {
+describe("weighing during a print", () => {
   const weigh = (grams: number, id = 'S1') => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
   const HOUR_MS = 3_600_000;
-  /** A job of 100 g in ten hours, six of which have passed. */
+  /** A 100 g, ten-hour job, six hours in. */
   const printing = () =>
     new Play()
       .do(printer('P1'), printer('P2'), spool('S1'), spool('S2'), job('A', { estimateSeconds: 36_000 }))
@@ -317,7 +316,7 @@ describe('a weighing while a print runs', () => {
     return [remainingMg, reservedMg, printingMg].map((mg) => Math.round(mg / G));
   };
 
-  it('tells what the print took, which its end does not take again', () => {
+  it("records usage that finishing does not deduct again", () => {
     const play = printing().do(weigh(940));
     expect(grams(play)).toEqual([940, 40, 40]);
     play.do({ type: 'job.finish', id: 'A' });
@@ -325,7 +324,7 @@ describe('a weighing while a print runs', () => {
     expect(play.print('P-0001')).toMatchObject({ usedMg: 100 * G });
   });
 
-  it('is part of what somebody says that the print took in all', () => {
+  it("counts towards the total usage that the operator reports", () => {
     const play = printing().do(weigh(940), { type: 'job.fail', id: 'A', usedMg: 70 * G });
     expect(grams(play)[0]).toBe(930);
     expect(play.print('P-0001')).toMatchObject({ usedMg: 70 * G });
@@ -333,10 +332,10 @@ describe('a weighing while a print runs', () => {
     expect(grams(weighedLast)[0]).toBe(945);
   });
 
-  it('finds more gone than the print can have taken by then: the rest was gone before', () => {
+  it("attributes no more to the print than it could have used so far", () => {
     const play = printing().do(weigh(700));
     expect(grams(play)).toEqual([700, 40, 40]);
-    // And less: nobody took it.
+    // A higher weight reduces the print's recorded usage.
     expect(grams(play.do(weigh(730)))).toEqual([730, 70, 70]);
     expect(grams(play.do(weigh(800)))).toEqual([800, 100, 100]);
     expect(grams(play.do({ type: 'job.finish', id: 'A' }))[0]).toBe(700);
@@ -346,7 +345,7 @@ describe('a weighing while a print runs', () => {
     expect(grams(atOnce)[0]).toBe(800);
   });
 
-  it('goes before another spool takes over, which gives what is said to be missing', () => {
+  it("is followed by a spool change that reserves the remainder based on reported usage", () => {
     const change = { type: 'job.changeSpool', id: 'A', spool: 'S2' } as const;
     const play = printing().do(weigh(940), { ...change, usedMg: 70 * G });
     expect([grams(play), grams(play, 'S2')]).toEqual([
@@ -360,7 +359,7 @@ describe('a weighing while a print runs', () => {
     ]);
   });
 
-  it('is taken back with what it booked, as long as the print goes on from that spool', () => {
+  it("can be undone with its usage while the print still uses that spool", () => {
     const change = { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 60 * G } as const;
     const play = printing().do(weigh(940), change);
     const { length } = play.archive.activity;
@@ -375,7 +374,7 @@ describe('a weighing while a print runs', () => {
     expect(grams(play)).toEqual([1000, 100, 100]);
   });
 
-  it('is not in the way of whoever takes back the start', () => {
+  it("does not block undoing the start", () => {
     const play = printing();
     const { length } = play.archive.activity;
     play.do(weigh(940), { type: 'activity.undo', id: String(length) });
@@ -383,7 +382,7 @@ describe('a weighing while a print runs', () => {
     expect(play.job('A')).toMatchObject({ status: 'Queued', running: 0 });
   });
 
-  it('tells nothing of one of two prints, nor without an estimate', () => {
+  it("records no usage if two prints share the spool or there is no estimate", () => {
     const two = printing().do(job('B'), { ...start('B', 'S1', 'P2'), anyway: true }, weigh(940));
     expect(grams(two)).toEqual([940, 200, 200]);
     const unsaid = shop().do(job('A'), start('A'), weigh(940));
@@ -391,7 +390,7 @@ describe('a weighing while a print runs', () => {
   });
 });
 
-it('a print does not go on from a spool that another printer prints from', () => {
+it("refuses to change to a spool that another printer is using", () => {
   const play = shop().do(job('A'), start('A'), job('B'), start('B', 'S2', 'P2'));
   expect(play.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S2' })).toEqual({
     code: 'printing',
@@ -399,7 +398,7 @@ it('a print does not go on from a spool that another printer prints from', () =>
   });
 });
 
-it('the spool of one print is changed only so often, and it can still be finished', () => {
+it("limits the spool changes of a print, which can still be finished", () => {
   const play = new Play().do(...STARTED, ...spoolChanges(MAX_SPOOL_CHANGES));
   expect(play.refusal(spoolChange(MAX_SPOOL_CHANGES + 1))).toEqual({
     code: 'tooManySpoolChanges',

@@ -1,4 +1,7 @@
-/** Rules of prints that run: how one ends, what it took, and what becomes of its job. How one begins: `starts.ts`. */
+/**
+ * Command handlers for running prints: ending them, deducting their usage and updating their jobs. See
+ * `start.ts` for starting one.
+ */
 import { z } from 'zod';
 import type { Answer, Meta } from './answers.ts';
 import type { Draft } from './draft.ts';
@@ -11,20 +14,20 @@ import { load, unload } from './slots.ts';
 import { byId, Id } from './text.ts';
 import { weighedMg } from './weighed.ts';
 
-/** What a print is still promised from its spool. */
+/** The amount still reserved for a print on its spool. */
 export const plannedMg = (print: Pick<Print, 'plannedMg'>, job: Pick<Job, 'weightMg'>) =>
   print.plannedMg ?? job.weightMg;
 
-/** The copies of a job that are being printed, in the order they started. */
+/** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
   const running = [...draft.printsOf(job.id)].filter(({ outcome }) => outcome === 'running');
   return running.sort(asBegun);
 }
 
-/** As their ids are counted up. */
+/** Print ids are sequential. */
 const asBegun = (one: Print, other: Print) => byId(one.id, other.id);
 
-/** Whether its start was taken back: then it was over as it began. */
+/** Whether the print's start was undone, which leaves it cancelled with zero duration. */
 export const neverBegan = ({ outcome, startedAt, endedAt, usedMg }: Print) =>
   outcome === 'cancelled' && endedAt === startedAt && usedMg === 0;
 
@@ -34,14 +37,14 @@ const lastOf = (prints: Iterable<Print>): Print | undefined =>
     .sort(asBegun)
     .at(-1);
 
-/** The copy of a job that began last. */
+/** The job's most recently started print. */
 export const lastPrintOf = (draft: Draft, job: Id) => lastOf(draft.printsOf(job));
 
-/** What began last on a printer, as far as it is not in the archive. */
+/** The printer's most recently started print, ignoring archived ones. */
 export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
 
-/** The running print that is meant, or why none is. */
+/** Returns the requested or only running print, or a refusal. */
 function runningPrint(draft: Draft, job: Job, asked: Id | undefined): Print | Answer {
   const running = runningPrints(draft, job);
   if (asked !== undefined) {
@@ -54,7 +57,10 @@ function runningPrint(draft: Draft, job: Job, asked: Id | undefined): Print | An
   return only;
 }
 
-/** Ends a print: books what it took, gives back what it was promised, frees the printer. @param usedMg from its spool */
+/**
+ * Ends a print: deducts its usage, releases its reservation and frees the printer.
+ * @param usedMg total used from the current spool
+ */
 function end(
   draft: Draft,
   job: Job,
@@ -67,7 +73,7 @@ function end(
   if (spool !== undefined) release(draft, spool, bookedMg, plannedMg(print, job));
   const printer = draft.get('printers', print.printer);
   if (printer !== undefined) {
-    // Something is on its plate now, unless it went to be mended with it.
+    // The plate now needs clearing, but maintenance takes precedence.
     const state = printer.state === 'ready' ? 'plate' : printer.state;
     draft.put('printers', { ...printer, print: null, state });
   }
@@ -75,7 +81,7 @@ function end(
   draft.put('prints', { ...print, endedAt: at, outcome, usedMg: print.usedMg + bookedMg });
 }
 
-/** Takes grams off a spool, and what was promised of it to the print that took them. */
+/** Deducts a print's usage from a spool and releases its reservation. */
 function release(draft: Draft, spool: Spool, bookedMg: number, plannedMg: number): void {
   draft.put('spools', {
     ...spool,
@@ -85,7 +91,7 @@ function release(draft: Draft, spool: Spool, bookedMg: number, plannedMg: number
   });
 }
 
-/** A job of which a copy ended: over, or back in the queue with what is left. */
+/** Updates a job's status after one of its prints has ended. */
 function settle(draft: Draft, job: Job, at: number): void {
   if (job.running === 0 && waiting(job) === 0) close(draft, job, 'Done', at);
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
@@ -93,7 +99,7 @@ function settle(draft: Draft, job: Job, at: number): void {
 
 type Taking = Pick<Print, 'plannedMg' | 'usedMg' | 'earlier'>;
 
-/** What a print takes from the spool that it prints from now, in all, if nobody says otherwise. */
+/** A print's expected total usage from its current spool. */
 export const wholeMg = (print: Taking, job: Pick<Job, 'weightMg'>) =>
   weighedMg(print) + plannedMg(print, job);
 
@@ -136,7 +142,7 @@ export const failJob = command(
     const named = job.spool === null ? undefined : draft.get('spools', job.spool);
     const kind = named && draft.get('filaments', named.filament);
     if (body.retry && named?.retired === true && kind !== undefined) {
-      // Its spool was thrown away meanwhile: one like it will do.
+      // The assigned spool has been retired, so require its material and colour instead.
       const freed = { ...after, spool: null, material: kind.material, colour: kind.colour };
       const waitedMg = promisedMg(job);
       promise(draft, job, -waitedMg);
@@ -144,7 +150,7 @@ export const failJob = command(
       settle(draft, freed, meta.at);
       return accept(job.id);
     }
-    // The copy that failed is promised its grams again, whatever is left: it was promised them before.
+    // The failed copy had a reservation, so it gets it back even if that overbooks.
     if (body.retry) promise(draft, job, job.weightMg);
     settle(draft, body.retry ? after : { ...after, copies: job.copies - 1 }, meta.at);
     return accept(job.id);
@@ -176,10 +182,13 @@ export const cancelJob = command(
   },
 );
 
-/** In one print. Each change files all earlier ones, so their cost grows by the square: a thousand held every workstation for seconds. */
+/**
+ * Limit per print. Each change logs all earlier ones, so the cost is quadratic: a thousand stall every
+ * workstation for seconds.
+ */
 export const MAX_SPOOL_CHANGES = 32;
 
-/** The spool ran out, or was the wrong one: the rest comes from another, which has to have it to spare. */
+/** Continues a print from another spool, which must have enough unreserved filament for the remainder. */
 export const changeSpool = command(
   ByPrint.extend({
     spool: Id,
@@ -197,14 +206,14 @@ export const changeSpool = command(
     if (to.retired) return retired('spools', to.id);
     if (to.id === from.id)
       return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: to.id } });
-    // Somebody would have had to take it out there.
+    // The spool is physically in use in another printer.
     if (to.printingMg > 0 && to.printer !== null && to.printer !== print.printer)
       return refuse({ code: 'printing', params: { kind: 'spool', id: to.id } });
     if (print.earlier.length >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes: print.earlier.length } });
     const planned = plannedMg(print, job);
     const usedMg = body.usedMg ?? wholeMg(print, job);
-    // Less than the scale told: whoever stands there knows better what is still to be printed.
+    // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
     const bookedMg = Math.min(usedMg - weighedMg(print), from.remainingMg);
     release(draft, from, Math.max(0, bookedMg), planned);
     const restMg = Math.max(0, planned - bookedMg);
@@ -224,7 +233,7 @@ export const changeSpool = command(
   },
 );
 
-/** The new spool takes the old one's slot, where that was in this printer. */
+/** Loads the new spool into the old one's slot, if that is in this printer. */
 function replace(draft: Draft, old: Id, spool: Spool, printer: Printer): void {
   const slot = printer.loaded.indexOf(old) + 1;
   if (slot === 0 || (spool.printer !== null && spool.printer !== printer.id && spool.printingMg > 0)) return;

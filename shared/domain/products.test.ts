@@ -4,10 +4,10 @@ import { Groups } from './groups.ts';
 import type { Filament } from './model.ts';
 import { productKey, Products } from './products.ts';
 
-/** As much of one as a product goes by. */
+/** Has only the fields that `productKey` reads. */
 const filament = (colour: number) => ({ maker: '', material: 'PLA', colour: `Colour ${colour}` }) as Filament;
 
-it('names the filaments of a product and no other, however they come, are renamed and go', () => {
+it("finds exactly the filaments of a product after any additions, renames and removals", () => {
   const COLOURS = 40;
   const steps = fc.array(fc.tuple(fc.nat(9).map(String), fc.option(fc.nat(COLOURS - 1))), { maxLength: 60 });
   fc.assert(
@@ -31,7 +31,7 @@ it('names the filaments of a product and no other, however they come, are rename
   );
 });
 
-it('keeps no more than a tenth of many products in one map', () => {
+it("puts less than a tenth of the products in any one shard", () => {
   const move = vi.spyOn(Groups.prototype, 'move');
   onTestFinished(() => move.mockRestore());
   const products = new Products();

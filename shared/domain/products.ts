@@ -6,19 +6,19 @@ import type { Id } from './text.ts';
 
 type Named = Pick<Filament, 'maker' | 'material' | 'colour'>;
 
-/** What makes two products one: maker, material and colour name, whatever their letter case. */
+/** Identifies a product by maker, material and colour name, ignoring case. */
 export const productKey = ({ maker, material, colour }: Named): string =>
   JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);
 
 const keyOf = (filament: Filament | null | undefined) => (filament ? productKey(filament) : undefined);
 
-/** A map that is full is built anew in one go, which with 65,536 products holds the event loop for 10 ms. Shards fill one by one. */
+/** Rehashing one Map of 65,536 products blocks the event loop for 10 ms. Shards rehash separately. */
 const SHARDS = 16;
 const shardOf = (key: string) => fnv1a(key) & (SHARDS - 1);
 
-/** Filaments by their product. */
+/** Indexes filaments by product key. */
 export class Products {
-  /** Each is made when it gets its first: most drafts have one product at most. */
+  /** Created lazily, since most drafts touch at most one product. */
   readonly #shards: (Groups | undefined)[] = [];
 
   /** @param key from `productKey` */

@@ -1,8 +1,8 @@
 /**
- * Grams that are promised. A job that names a spool is promised grams of that spool; one that does not, grams of its
- * material, in its colour or in any: a demand. Demands are nested (a colour lies within its material), so all of them
- * can be kept exactly if each of these sets of spools holds what is asked of it (Hall's condition for laminar
- * families): that is what is checked before anything more is promised. Nobody is promised a gram twice.
+ * Filament reservations. A job with an assigned spool reserves on that spool. Any other job creates a demand
+ * for its material, in one colour or any. Demands are nested (a colour is a subset of its material), so all
+ * can be met if and only if each of these sets of spools holds what is demanded of it (Hall's condition for
+ * laminar families). Checking this before each new reservation ensures that no gram is reserved twice.
  */
 import type { Answer } from './answers.ts';
 import type { Draft } from './draft.ts';
@@ -22,40 +22,42 @@ function demandsFor(draft: Draft, material: string): readonly Demand[] {
   return [...draft.all('demands')].filter((demand) => demand.material === material);
 }
 
-/** What may still be promised of a material, in one colour or in any. */
+/** The amount of a material that can still be reserved, in one colour or (null) any. */
 export function availableOf(draft: Draft, material: string, colour: string | null): number {
   const demands = demandsFor(draft, material);
   const ofAny = draft.free.of(material, null) - asked(demands, null);
   return colour === null ? ofAny : Math.min(ofAny, draft.free.of(material, colour) - asked(demands, colour));
 }
 
-/** Whether anybody was promised grams of just this colour of its material. */
+/** Whether there is a demand for this filament's specific colour. */
 export function asksForColour(draft: Draft, { material, colour }: Filament): boolean {
   return demandsFor(draft, material).some(
     (demand) => demand.colour !== null && sameText(demand.colour, colour),
   );
 }
 
-/** What may still be promised of one spool. */
+/** The amount that can still be reserved on a spool. */
 export function availableOn(draft: Draft, spool: Spool, { material, colour }: Filament): number {
   const free = freeOn(spool);
   if (demandsFor(draft, material).length === 0) return free;
   return Math.min(free, availableOf(draft, material, colour));
 }
 
-/** Copies of a job that wait to be printed. */
 export const waiting = ({ copies, done, running }: Job) => copies - done - running;
-/** What those are promised. */
+/** The amount reserved for a job's waiting copies. */
 export const promisedMg = (job: Job) => waiting(job) * job.weightMg;
 
-/** Whether nobody else is promised anything that the job would take: were there too little, it alone would wait. */
+/**
+ * Whether no other reservation competes for the job's filament, so that a shortage would affect only this
+ * job.
+ */
 export function asksAlone(draft: Draft, job: Job): boolean {
   const spool = job.spool === null ? undefined : draft.get('spools', job.spool);
   const material = spool === undefined ? job.material : draft.get('filaments', spool.filament)?.material;
   return (spool?.reservedMg ?? 0) === 0 && demandsFor(draft, material ?? '').length === 0;
 }
 
-/** Changes what a job is promised by so much, whatever is left; a job names a spool or a material. */
+/** Changes a job's reservation on its spool or material by `mg`, without checking availability. */
 export function promise(draft: Draft, job: Job, mg: number): void {
   if (mg === 0) return;
   if (job.spool !== null) {
@@ -68,11 +70,11 @@ export function promise(draft: Draft, job: Job, mg: number): void {
   const id = colourKey(material, colour);
   const reservedMg = (draft.get('demands', id)?.reservedMg ?? 0) + mg;
   if (reservedMg === 0) draft.remove('demands', id);
-  // Whichever way its jobs spell the colour: what is kept must not depend on who came first.
+  // Normalise the colour so that the stored demand does not depend on which job came first.
   else draft.put('demands', { id, material, colour: colour && lowerCase(colour), reservedMg });
 }
 
-/** A running print takes so much more from its spool, or less. */
+/** Changes a running print's reservation on a spool by `mg`. */
 export function hold(draft: Draft, id: Id, mg: number): void {
   const spool = draft.get('spools', id);
   if (spool === undefined) return;
@@ -80,12 +82,12 @@ export function hold(draft: Draft, id: Id, mg: number): void {
   draft.put('spools', { ...spool, reservedMg: reservedMg + mg, printingMg: printingMg + mg });
 }
 
-/** Whether two jobs, or one before and after, take their grams from the same spool or the same kind of spools. */
+/** Whether two jobs reserve from the same spool, or the same material and colour. */
 export const isSameSource = (one: Job, other: Job): boolean =>
   one.spool === other.spool &&
   (one.spool !== null || (one.material === other.material && one.colour === other.colour));
 
-/** Promises a job so much more, or says why not. */
+/** Reserves `mg` more for a job. Returns a refusal if that is not available, otherwise null. */
 export function promiseMore(draft: Draft, job: Job, mg: number): Answer | null {
   const refusal = job.spool === null ? lacksMaterial(draft, job, mg) : lacksSpool(draft, job.spool, mg);
   if (refusal === null) promise(draft, job, mg);
@@ -102,7 +104,7 @@ function lacksMaterial(draft: Draft, { material, colour }: Job, requiredMg: numb
   });
 }
 
-/** Why so much cannot be promised of a spool, or null. */
+/** Returns a refusal if the amount cannot be reserved on the spool, otherwise null. */
 export function lacksSpool(draft: Draft, id: Id, requiredMg: number): Answer | null {
   const spool = draft.get('spools', id);
   const filament = spool && draft.get('filaments', spool.filament);

@@ -1,4 +1,4 @@
-/** The amounts that commands carry, each whole numbers of its unit within what a shop can mean. */
+/** Schemas for the quantities in commands: integers in a fixed unit, within plausible bounds. */
 import { z } from 'zod';
 
 const whole = (unit: string) => z.int(`must be a whole number of ${unit}`);
@@ -9,13 +9,13 @@ const between = (unit: string, minimum: number, maximum: number) =>
 const count = (one: string, many: string, maximum: number) =>
   whole(many).min(1, `must be at least 1 ${one}`).max(maximum, `must be at most ${maximum} ${many}`);
 
-/** 100 kg: more than any reel or print; less than what milligrams as a double could blur. */
+/** 100 kg: more than any spool or print, and small enough for sums to stay exact as doubles. */
 export const MAX_MG = 100_000_000;
 const mg = whole('milligrams').max(MAX_MG, 'must be at most 100 kg');
 export const PositiveMg = mg.min(1, 'must be more than 0');
 export const Mg = mg.min(0, 'must not be negative');
 
-/** From foam (0.3 g/cm³) to filament filled with metal. */
+/** Covers everything from foaming (0.3 g/cm³) to metal-filled filament. */
 export const Density = between('mg/cm³', 100, 20_000);
 export const Diameter = between('µm', 500, 5_000);
 export const Nozzle = between('µm', 50, 5_000);
@@ -31,7 +31,7 @@ export const Priority = z
   .min(-9, 'must be from -9 to 9')
   .max(9, 'must be from -9 to 9');
 
-/** The first moment of 2200, UTC: a date beyond it is a slip of the keyboard. */
+/** 2200-01-01 UTC. Any later date is a typo. */
 const LATEST = 7_258_118_400_000;
 export const Moment = whole('milliseconds')
   .min(0, 'must be in 1970 or later')

@@ -1,11 +1,11 @@
-/** The order of the queue: by priority, then by due date, then as jobs came in, unless somebody moved one. */
+/** Queue order: priority, then due date, then creation order, unless a job was moved. */
 import type { Job } from './model.ts';
 import { accept, ById, command, notFound, refuse } from './rule.ts';
 import { byId, Id } from './text.ts';
 
 type Placed = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
 
-/** Compares two jobs for `sort`: what is to be printed first comes first. */
+/** Sorts the job to print next first. */
 export function inQueueOrder(one: Placed, other: Placed): number {
   if (one.priority !== other.priority) return other.priority - one.priority;
   const [due, otherDue] = [one.orderDueAt ?? Infinity, other.orderDueAt ?? Infinity];
@@ -14,8 +14,8 @@ export function inQueueOrder(one: Placed, other: Placed): number {
 }
 
 /**
- * A job stands where it was put: in front of `before`, among whose priority and due date it then counts, or behind all
- * of its own priority.
+ * Moves a job in front of `before`, adopting its priority and sort date. Null moves it to the end of its own
+ * priority.
  */
 export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, { id, before }) => {
   const job = draft.get('jobs', id);
@@ -46,7 +46,7 @@ export const moveJob = command(ById.extend({ before: Id.nullable() }), (draft, {
     draft.put('jobs', { ...job, priority, orderDueAt, rank });
     return accept(id);
   }
-  // No room between the two: the jobs from there on make some.
+  // No rank is left between the two, so shift the following jobs.
   draft.put('jobs', { ...job, priority, orderDueAt, rank: lower + 1 });
   let floor = lower + 1;
   for (const follower of others.slice(at)) {

@@ -1,4 +1,4 @@
-/** What was said of a print by mistake, and what taking it back gives; right after it: `apply.property.test.ts`. */
+/** Undoing print activities. `apply.property.test.ts` covers immediate undo. */
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from './commands.ts';
 import { RECENT_JOBS } from './filing.ts';
@@ -12,10 +12,10 @@ const start = (id: string, from = 'S1', on = 'P1') =>
   ({ type: 'job.start', id, printer: on, spool: from }) as const;
 const finish = (id: string) => ({ type: 'job.finish', id }) as const;
 const lastOf = (play: Play) => String(play.archive.activity.length);
-/** Takes back what was done last, or `id`. */
+/** Builds an undo of activity `id`, by default the latest. */
 const undo = (play: Play, id = lastOf(play)) => ({ type: 'activity.undo', id }) as const;
 
-describe('a change of spool', () => {
+describe("undoing a spool change", () => {
   const toS2 = { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 } as const;
   const bookedSince = { code: 'changedSince', params: { kind: 'print', id: 'P-0001' } };
   const ended = () => {
@@ -24,18 +24,18 @@ describe('a change of spool', () => {
     return { play: play.do(finish('A')), change };
   };
 
-  it('is not taken back once the print has ended, which was booked on the new spool', () => {
+  it("is refused once the print has ended on the new spool", () => {
     const { play, change } = ended();
     expect(play.refusal(change)).toEqual(bookedSince);
   });
 
-  it('is taken back after that end is', () => {
+  it("succeeds after the end is undone", () => {
     const { play, change } = ended();
     play.do(undo(play), change, finish('A'));
     expect([play.spool('S1').remainingMg, play.spool('S2').remainingMg]).toEqual([900 * G, 1_000 * G]);
   });
 
-  it('is taken back only after a weighing that was booked on the print is', () => {
+  it("requires first undoing a weighing that recorded usage for the print", () => {
     const play = shop().do({ type: 'job.edit', id: 'A', estimateSeconds: 3_600 }, start('A'), toS2);
     const change = undo(play);
     play.pass(1_800_000).do({ type: 'spool.weigh', id: 'S2', remainingMg: 950 * G });
@@ -43,7 +43,7 @@ describe('a change of spool', () => {
     play.do(undo(play), change);
   });
 
-  it('keeps an end that was taken back from being booked again on the spool of before', () => {
+  it("is required before redoing an end that used the previous spool", () => {
     const play = shop().do(start('A'), finish('A'));
     play.do(undo(play));
     const endAgain = undo(play);
@@ -52,20 +52,20 @@ describe('a change of spool', () => {
   });
 });
 
-describe('taken back', () => {
-  it('a start gives the job its place in the queue and the spool its shelf', () => {
+describe("undo", () => {
+  it("of a start requeues the job and returns the spool to its shelf", () => {
     const play = shop().do(start('A', 'S2'));
     play.do(undo(play));
     expect(play.job('A')).toMatchObject({ status: 'Queued', running: 0 });
     expect(play.printer('P1')).toMatchObject({ print: null, state: 'ready', loaded: [] });
     expect(play.spool('S2')).toMatchObject({ location: 'Shelf', remainingMg: 1_000 * G, reservedMg: 0 });
-    // It never began, and its id is not given again.
+    // The print stays as cancelled, so its id is not reused.
     expect(play.print('P-0001')).toMatchObject({ outcome: 'cancelled', usedMg: 0 });
     play.do(start('A'));
     expect(play.printer('P1').print).toBe('P-0002');
   });
 
-  it('an end lets the print go on that never ended, with its grams back on the spool', () => {
+  it("of an end resumes the print and restores the weight of the spool", () => {
     const ends: readonly CommandInput[] = [
       finish('A'),
       { type: 'job.fail', id: 'A', usedMg: 30 * G },
@@ -82,7 +82,7 @@ describe('taken back', () => {
     }
   });
 
-  it('another spool gives way to the one before', () => {
+  it("of a spool change restores the previous spool", () => {
     const play = shop().do(start('A'), { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 40 * G });
     play.do(undo(play));
     expect(play.print('P-0001')).toMatchObject({ spool: 'S1', earlier: [], plannedMg: 100 * G });
@@ -90,7 +90,7 @@ describe('taken back', () => {
     expect(play.spool('S2')).toMatchObject({ location: 'Shelf', reservedMg: 0 });
   });
 
-  it('an end of one copy leaves what became of the others since', () => {
+  it("of the end of one copy keeps later changes to other copies", () => {
     const play = shop().do(job('B', { copies: 2 }), start('B'), start('B', 'S2', 'P2'));
     play.do({ type: 'job.finish', id: 'B', print: 'P-0001' });
     const first = lastOf(play);
@@ -100,14 +100,14 @@ describe('taken back', () => {
     expect(play.job('B')).toMatchObject({ status: 'Running', done: 1, running: 1, completedAt: null });
   });
 
-  it('a print goes on with what it was to take, whatever the job says by now', () => {
+  it("resumes a print with its original planned weight, even if the job was edited", () => {
     const play = shop().do(job('B', { copies: 2 }), start('B'), finish('B'));
     const finished = lastOf(play);
     play.do({ type: 'job.edit', id: 'B', weightMg: 10 * G }, undo(play, finished));
     expect(play.print('P-0001').plannedMg).toBe(100 * G);
   });
 
-  it('an edit that ended a job lets it go on', () => {
+  it("of an edit that completed a job reopens it", () => {
     const play = shop().do(job('B', { copies: 5 }), start('B'), finish('B'));
     play.do({ type: 'job.edit', id: 'B', copies: 1 });
     expect(play.job('B').status).toBe('Done');
@@ -117,7 +117,7 @@ describe('taken back', () => {
     expect(play.job('B')).toMatchObject({ status: 'Done', copies: 1 });
   });
 
-  it('a start leaves a spool where it was carried since, or retired', () => {
+  it("of a start does not reload a spool that has since been retired", () => {
     const play = shop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 }, start('A', 'S2'));
     const started = lastOf(play);
     play.do({ type: 'spool.retire', id: 'S1' }, undo(play, started));
@@ -125,20 +125,20 @@ describe('taken back', () => {
     expect(play.spool('S1')).toMatchObject({ retired: true, printer: null });
   });
 
-  it('a start leaves the job with the print that did begin', () => {
+  it("of a start points the job at its previous print", () => {
     const play = shop().do(job('B', { copies: 2 }), start('B'), start('B', 'S2', 'P2'));
     play.do(undo(play));
     expect(play.job('B')).toMatchObject({ status: 'Running', print: 'P-0001' });
   });
 
-  it('a cancelled job waits again, though there was too little for it alone', () => {
+  it("of a cancellation requeues the job despite a shortage that affects no other job", () => {
     const play = shop().do(job('B', { spool: 'S1' }), { type: 'spool.weigh', id: 'S1', remainingMg: 50 * G });
     play.do({ type: 'job.cancel', id: 'A' }, { type: 'job.cancel', id: 'B' });
     play.do(undo(play));
     expect(play.job('B').status).toBe('Queued');
   });
 
-  it('a cancelled job stays on the screens that is the oldest of many', () => {
+  it("of a cancellation keeps the oldest finished job out of the archive", () => {
     const play = new Play().do(spool('S1'));
     const jobs = Array.from({ length: RECENT_JOBS + 50 }, (_, n) => `J${n}`);
     for (const id of jobs) play.do(job(id, { weightMg: 1 }));
@@ -148,7 +148,7 @@ describe('taken back', () => {
     expect(play.jobs.get(jobs[oldest] ?? '')).toMatchObject({ status: 'Queued' });
   });
 
-  it('a plate is not clear, unless something is printed on it by now', () => {
+  it("of printer.clear marks the plate as occupied, unless a print is running", () => {
     const play = shop().do(job('B'), start('A'), finish('A'), { type: 'printer.clear', id: 'P1' });
     const cleared = lastOf(play);
     play.do(undo(play));
@@ -161,8 +161,8 @@ describe('taken back', () => {
   });
 });
 
-describe('is not taken back', () => {
-  it('what was changed since, and an end where the next print runs', () => {
+describe("undo is refused for", () => {
+  it("an end if the spool has changed or the next print is running", () => {
     const play = shop().do(job('B'), start('A'), finish('A'));
     const finished = lastOf(play);
     play.do({ type: 'spool.weigh', id: 'S1', remainingMg: 700 * G });
@@ -170,7 +170,7 @@ describe('is not taken back', () => {
       code: 'changedSince',
       params: { kind: 'spool', id: 'S1' },
     });
-    // In maintenance a printer's state says nothing of its prints.
+    // In maintenance, prints do not change the printer's state.
     const mended = shop().do(
       job('B'),
       start('A'),
@@ -185,7 +185,7 @@ describe('is not taken back', () => {
     });
   });
 
-  it('an end, or a clear plate, once something else was printed there', () => {
+  it("an end or printer.clear if the printer has printed again", () => {
     const play = shop().do(job('B'), start('A'), finish('A'));
     const finished = lastOf(play);
     play.do({ type: 'printer.clear', id: 'P1' });
@@ -197,7 +197,7 @@ describe('is not taken back', () => {
     expect(play.refusal(undo(play, cleared))).toEqual(changed);
   });
 
-  it('a start on another colour, once what the job asks for was promised to others', () => {
+  it("a start on another colour if the required colour has since been reserved", () => {
     const red = { remainingMg: 100 * G };
     const play = shop().do(spool('S3', red, { colour: 'Red' }), job('B', { colour: 'Red' }));
     play.do({ ...start('B'), anyway: true });
@@ -206,7 +206,7 @@ describe('is not taken back', () => {
     expect(play.refusal(undo(play, started))).toMatchObject({ code: 'insufficientStock' });
   });
 
-  it('a cancelled job whose grams were promised to others', () => {
+  it("a cancellation if other jobs have reserved the filament", () => {
     const play = shop().do(job('C', { spool: 'S1', copies: 9 }), { type: 'job.cancel', id: 'C' });
     const cancelled = lastOf(play);
     play.do(job('D', { spool: 'S1', copies: 5 }));
@@ -215,7 +215,7 @@ describe('is not taken back', () => {
     expect(play.job('C').status).toBe('Queued');
   });
 
-  it('a copy of a job that was cancelled meanwhile', () => {
+  it("a failure if the job has since been cancelled", () => {
     const play = shop().do(job('B', { copies: 3 }), start('B'), start('B', 'S2', 'P2'));
     play.do({ type: 'job.fail', id: 'B', print: 'P-0001', retry: true });
     const failed = lastOf(play);
@@ -223,7 +223,7 @@ describe('is not taken back', () => {
     expect(play.refusal(undo(play, failed))).toMatchObject({ code: 'over' });
   });
 
-  it('fewer copies, once more were printed', () => {
+  it("a change to the copy count if more copies have since been printed", () => {
     const play = shop().do(job('B', { copies: 2 }), start('B'), finish('B'));
     play.do({ type: 'job.edit', id: 'B', copies: 1 });
     play.do(undo(play));
@@ -233,17 +233,17 @@ describe('is not taken back', () => {
   });
 
   it.each([
-    ['a copy that was given up, from a job that would have none', OVERDONE.noCopies, 'job'],
-    ['a copy that was given up, to a job that has as many as there can be', OVERDONE.tooManyCopies, 'job'],
-    ['fewer copies, a second time', OVERDONE.copiesTwice, 'job'],
-    ['a weighing that would book more on a print than that is to take', OVERDONE.gramsBelowNothing, 'print'],
-    ['a start, from a print whose earlier spool has given grams since', OVERDONE.lessThanEarlier, 'print'],
+    ['an abandoned copy if the job would be left with none', OVERDONE.noCopies, 'job'],
+    ['an abandoned copy if the job already has the maximum', OVERDONE.tooManyCopies, 'job'],
+    ['a reduction in copies that was already undone', OVERDONE.copiesTwice, 'job'],
+    ['a weighing if the print would exceed its planned usage', OVERDONE.gramsBelowNothing, 'print'],
+    ['a start if the print has since recorded usage on an earlier spool', OVERDONE.lessThanEarlier, 'print'],
   ])('%s', (_what, log, kind) => {
     const lastAnswer = (play: Play) => log.map((input) => play.pass(1_000).try(input)).at(-1);
     expect(lastAnswer(new Play())).toMatchObject({ refusal: { code: 'changedSince', params: { kind } } });
   });
 
-  it('another spool, once the one before was thrown away', () => {
+  it("a spool change if the previous spool has been retired", () => {
     const play = shop().do(start('A'), { type: 'job.changeSpool', id: 'A', spool: 'S2' });
     const changed = lastOf(play);
     play.do({ type: 'spool.retire', id: 'S1' });
@@ -253,7 +253,7 @@ describe('is not taken back', () => {
     });
   });
 
-  it('what is in the archive', () => {
+  it("an archived job", () => {
     const play = shop().do(start('A'), finish('A'));
     const finished = lastOf(play);
     for (let made = 0; made <= RECENT_JOBS; made += 1)

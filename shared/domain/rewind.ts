@@ -1,7 +1,7 @@
 /**
- * Takes back what was said of prints: a start, an end, another spool, a clear plate. Said by mistake, it never was so: the
- * printer did what it did all the time. So a job and its prints are first taken out of whatever counts them, become what they
- * were, and are counted again (`tally.ts`). What became of the job's other copies since stays.
+ * Undoes print activities: a start, an end, a spool change or a cleared plate. Undo corrects a mistaken
+ * entry; it does not change what the printer did. The job and its prints are removed from the derived totals,
+ * restored, and added back (`../prints/accounting.ts`). Later changes to the job's other copies are kept.
  */
 import { type ActivityChange, field, leftAs, same, type Told } from './activity.ts';
 import type { Answer, Meta } from './answers.ts';
@@ -17,7 +17,6 @@ import { moveSpool } from './spools.ts';
 import type { Id } from './text.ts';
 import { weighedMg } from './weighed.ts';
 
-/** How a record is read that may not be there. */
 type Read = (table: Told, id: Id) => object | undefined;
 
 const OF_PRINTS: ReadonlySet<string> = new Set([
@@ -29,20 +28,19 @@ const OF_PRINTS: ReadonlySet<string> = new Set([
   'job.cancel',
 ]);
 
-/** Whether that was said of prints. */
 export const isOfPrints = (action: string) => OF_PRINTS.has(action);
 
-/** Whether it made a job over, or no longer so. */
+/** Whether the activity completed or reopened a job. */
 export const isOfAnEnd = ({ changes }: Activity) =>
   changes.some(({ table, before }) => table === 'jobs' && before !== null && 'completedAt' in before);
 
-/** Null: all of it is as if it had never been said. */
+/** Returns null on success, otherwise a refusal. */
 export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | null {
   const { id, changes } = activity;
   const read: Read = (table, one) => draft.get(table, one);
   const about = jobOf(draft, changes);
   const job = about === null ? null : draft.get('jobs', about);
-  // It has been over for so long that it went into the archive.
+  // The job has been archived.
   if (job === undefined) return refuse({ code: 'notUndoable', params: { activity: id } });
   const changed = changes.find((change) => !isAsLeft(change, read));
   if (changed !== undefined)
@@ -52,7 +50,7 @@ export function rewind(draft: Draft, activity: Activity, meta: Meta): Answer | n
   return job === null ? plateAgain(draft, activity) : jobAgain(draft, job, changes, meta);
 }
 
-/** The job that it is about; null: none, only a plate. */
+/** Returns the affected job's id, or null if only a plate was cleared. */
 function jobOf(draft: Draft, changes: readonly ActivityChange[]): Id | null {
   const job = changes.find(({ table }) => table === 'jobs');
   if (job !== undefined) return job.id;
@@ -60,14 +58,14 @@ function jobOf(draft: Draft, changes: readonly ActivityChange[]): Id | null {
   return print === undefined ? null : (draft.get('prints', print.id)?.job ?? '');
 }
 
-/** Of a job: how far it is. Its copies go on beside each other. */
+/** Job progress fields, which other copies may have changed since. */
 const COUNTS = ['copies', 'done', 'failed'] as const;
 const GOES_ON: ReadonlySet<string> = new Set([...COUNTS, 'status', 'completedAt']);
-/** Of a spool: where it is. It may have been carried elsewhere. */
+/** Spool location fields. The spool may have been moved since. */
 const PLACE = ['printer', 'slot', 'location'] as const;
 const IS_CARRIED: ReadonlySet<string> = new Set(PLACE);
 
-/** Of a print that was begun: what a scale told of it since. */
+/** Fields of a new print that a weighing may have changed since. */
 const IS_WEIGHED: ReadonlySet<string> = new Set(['usedMg']);
 
 function passingOf({ table, before }: ActivityChange): ReadonlySet<string> | null {
@@ -76,7 +74,10 @@ function passingOf({ table, before }: ActivityChange): ReadonlySet<string> | nul
   return table === 'prints' && before === null ? IS_WEIGHED : null;
 }
 
-/** Whether a record is still as it was left, but for what goes on beside a print: else that cannot be taken back. */
+/**
+ * Whether a record is still as the change left it, ignoring fields that change independently of the print.
+ * Undo requires this.
+ */
 export function isAsLeft(change: ActivityChange, read: Read): boolean {
   const now = read(change.table, change.id);
   const passing = passingOf(change);
@@ -86,12 +87,12 @@ export function isAsLeft(change: ActivityChange, read: Read): boolean {
   );
 }
 
-/** There is something on the plate after all, or there is not. */
+/** Undoes or redoes `printer.clear`. */
 function plateAgain(draft: Draft, { at, changes }: Activity): Answer | null {
   for (const { id, before } of changes) {
     const last = lastPrintOn(draft, id);
     if (last?.endedAt === null) return refuse({ code: 'printing', params: { kind: 'printer', id } });
-    // That was another plate.
+    // A later print has used the plate.
     if (last !== undefined && last.endedAt > at)
       return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
     edit(draft, 'printers', id, before ?? {});
@@ -103,7 +104,7 @@ function jobAgain(draft: Draft, job: Job, changes: readonly ActivityChange[], me
   const change = changes.find(({ table }) => table === 'jobs');
   const again = change === undefined ? job : jobBefore(job, change, meta.at);
   if (again === null) return refuse({ code: 'over', params: { job: job.id } });
-  // They may have been edited since.
+  // The copy count may have been edited since.
   if (again.copies !== job.copies && !Copies.safeParse(again.copies).success)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job) };
@@ -116,13 +117,13 @@ function jobAgain(draft: Draft, job: Job, changes: readonly ActivityChange[], me
   return recount(draft, again, before);
 }
 
-/** Whether it is of a print that has now taken less in all than from its earlier spools. */
+/** Whether the change is to a print whose total usage is now less than its usage from earlier spools. */
 function isOverdrawn(draft: Draft, { table, id }: ActivityChange): boolean {
   const print = table === 'prints' ? draft.get('prints', id) : undefined;
   return print !== undefined && weighedMg(print) < 0;
 }
 
-/** The job without what was changed; null where it was cancelled since, or became over otherwise. */
+/** Returns the job with the change reverted, or null if a later cancellation or completion prevents that. */
 function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
   const before: Partial<Job> = change.before ?? {};
   const after: Partial<Job> = change.after ?? {};
@@ -136,7 +137,10 @@ function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
   return { ...again, status: 'Done', completedAt: before.completedAt ?? job.completedAt ?? at };
 }
 
-/** A record but for the job's, and for where a spool is. A print that never began is over as it does. */
+/**
+ * Restores a printer, a print or a spool's weight. A print whose start is undone is cancelled with zero
+ * duration.
+ */
 function putBack(draft: Draft, { table, id, before }: ActivityChange, job: Job): void {
   if (table === 'printers') edit(draft, 'printers', id, before ?? {});
   if (table === 'spools' && before !== null && 'remainingMg' in before)
@@ -150,18 +154,21 @@ function putBack(draft: Draft, { table, id, before }: ActivityChange, job: Job):
   draft.put('prints', { ...again, plannedMg: plannedAgain(print, again, job) });
 }
 
-/** What a print is still promised from its spool. */
+/** The amount to reserve for the restored print. */
 function plannedAgain(print: Print, again: Print, { weightMg }: Job): number | null {
   if (print.plannedMg === null || again.outcome !== 'running') return print.plannedMg;
   if (print.outcome === 'running') {
-    // More was taken than planned where nothing is left of it.
+    // Zero means that usage may have exceeded the plan, so fall back to the job's weight.
     const wholeMg = print.plannedMg === 0 ? weightMg : print.plannedMg + print.usedMg;
     return Math.max(0, wholeMg - again.usedMg);
   }
   return print.plannedMg === 0 && again.usedMg === 0 ? weightMg : print.plannedMg;
 }
 
-/** Spools that are where they were left go back where they were, if they can: no print waits for that. */
+/**
+ * Returns spools that have not moved since to their previous location. Best effort: a failed move does not
+ * block the undo.
+ */
 function putSpoolsBack(draft: Draft, changes: readonly ActivityChange[], meta: Meta): void {
   const places = changes.flatMap(({ table, id, before, after }) => {
     const spool = table === 'spools' ? draft.get('spools', id) : undefined;
@@ -171,6 +178,6 @@ function putSpoolsBack(draft: Draft, changes: readonly ActivityChange[], meta: M
     const { printer, slot, location } = { ...spool, ...before };
     return [{ id, printer, slot, location }];
   });
-  // Twice, for one may lie where another one was.
+  // Two passes, because one spool may occupy another's old slot.
   for (const place of [...places, ...places]) moveSpool.handle(draft, place, meta);
 }

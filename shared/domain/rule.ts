@@ -26,7 +26,7 @@ export function command<S extends z.ZodObject>(
 export const ById = z.object({ id: Id });
 
 export const accept = (id: Id): Answer => ({ ok: true, id });
-/** Tells an answer from what would be answered with. */
+/** Distinguishes a command result from a record, for helpers that return either. */
 export const isAnswer = (value: object): value is Answer => 'ok' in value;
 export const NOTHING = Object.freeze({});
 export const refuse = (refusal: Refusal): Answer => ({ ok: false, refusal });
@@ -42,7 +42,7 @@ export const notRetired = (table: EntityTable, id: Id) =>
 export const inUse = (table: EntityTable, id: Id, by: 'jobs' | 'spools') =>
   refuse({ code: 'inUse', params: { kind: ENTITIES[table].kind, id, by } });
 
-/** Replaces the named fields of an entity; an edit that says nothing new changes nothing. */
+/** Updates the given fields of an entity. Writes nothing if no value changes. */
 export function edit<T extends EntityTable>(
   draft: Draft,
   table: T,

@@ -1,6 +1,6 @@
-/** The sample shop's spools and jobs, one a line, numbered from 1 in their order. */
+/** The sample shop's spools and jobs, numbered from 1 in list order. */
 
-/** `filament` is the number of its filament; `remainingGrams` is what the reel held before the jobs below. */
+/** `filament` is a filament number; `remainingGrams` is the weight before the jobs below. */
 export type SampleSpool = readonly [
   filament: number,
   totalGrams: number,
@@ -51,10 +51,10 @@ export const SPOOLS: readonly SampleSpool[] = [
   [12, 750, 41],
 ];
 
-/** How far the job has come. Stopped: cancelled while it was printing; Withdrawn: before. */
+/** `Stopped` means cancelled while printing, `Withdrawn` cancelled while queued. */
 type State = 'Queued' | 'Running' | 'Done' | 'Stopped' | 'Withdrawn';
 
-/** `spool` is the number of its spool. */
+/** `spool` is a spool number. */
 export type SampleJob = readonly [
   state: State,
   printer: string,

@@ -13,7 +13,7 @@ function fill(shop: Tables) {
   });
 }
 
-it('fills an empty shop, and every command of it is taken', () => {
+it("fills an empty shop without any refusal", () => {
   const shop = new Tables();
   expect(fill(shop).filter((answer) => !answer.ok)).toEqual([]);
   expect(shop.printers.size).toBe(8);
@@ -31,11 +31,11 @@ it('has jobs in every state and spools that are nearly empty', () => {
   expect(low.length).toBeGreaterThan(3);
 });
 
-it('consists of commands as their schema gives them out', () => {
+it("consists of validated commands", () => {
   for (const command of sampleShop()) expect(CommandSchema.parse(command)).toEqual(command);
 });
 
-it('adds nothing to a shop that has it already', () => {
+it("adds nothing when applied a second time", () => {
   const shop = new Tables();
   fill(shop);
   const before = [

@@ -1,7 +1,7 @@
 /**
- * A shop to look at: what a small print farm would have on a busy day, for the demo, pictures and tests. One with a history, put in
- * command by command: it can be neither taken away again nor made at once, as the samples that a new shop is offered are
- * (`renderer/samples/records.ts`).
+ * A small print farm on a busy day, for the demo, screenshots and tests. It is built command by command so
+ * that it has a history. Unlike the sample data that the UI offers a new shop, it cannot be added atomically
+ * or removed.
  */
 import { type Command, type CommandInput, CommandSchema } from './commands.ts';
 import type { Material } from './model.ts';
@@ -39,9 +39,8 @@ const FILAMENTS: readonly FilamentRow[] = [
 ];
 
 /**
- * Commands that, applied in their order to an empty shop, give 8 printers, 12 filaments, 40 spools and
- * 60 jobs in every state; all are answered ok. Always the same, with ids of their own: applied to a
- * shop that has them already, nothing appears twice.
+ * Returns commands that fill an empty shop with 8 printers, 12 filaments, 40 spools and 60 jobs in every
+ * state. The ids are fixed, so applying them again creates no duplicates.
  */
 export function sampleShop(): readonly Command[] {
   return inputs().map((input) => CommandSchema.parse(input));
@@ -84,7 +83,7 @@ function spool([filament, totalGrams, remainingGrams, note = '']: SampleSpool, n
   };
 }
 
-/** A job from its creation to the state that it is in. */
+/** The commands that create a job and bring it to its state. */
 function job(
   [state, printer, spool, grams, file, note = '']: SampleJob,
   number: number,

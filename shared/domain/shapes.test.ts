@@ -1,4 +1,7 @@
-/** A snapshot is checked by these shapes as it is written: a record that does not fit ends every workstation that holds it. */
+/**
+ * Snapshots are validated against these schemas when written, so an invalid record would stop every
+ * workstation.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -22,7 +25,7 @@ const overdone: readonly Log[] = Object.values(OVERDONE).map((log) =>
   log.map((input) => CommandSchema.parse(input)),
 );
 
-/** Every record as a command of the log leaves it. */
+/** Yields every record version that the log produces. */
 function* changesOf(log: Log): Generator<Change> {
   const shop = new Tables();
   for (const [n, command] of log.entries()) {

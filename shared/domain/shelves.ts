@@ -1,17 +1,20 @@
-/** The spools in use, so that one for a job is found without looking at each: by material, the emptiest first. */
+/** Indexes active spools by material, emptiest first, to find one for a job without a full scan. */
 import { freeFor, type Reel, spoolMisfits } from './fit.ts';
 import { colourKey, freeOn } from './free-grams.ts';
 import type { Job, Printer, Shop } from './model.ts';
 import type { Id } from './text.ts';
 
-/** What is tried of a material for one job: the emptiest that hold enough. */
+/** Only this many of the emptiest sufficient spools are considered for a job. */
 const TRIED = 8;
 
-/** The spools that come into question for a job. */
+/** The candidate spools for a job. */
 export type Candidates = Readonly<{
-  /** The one to put into this printer for a copy: the emptiest that lasts, so that rests are used up. */
+  /** The best spool to load into a printer: the emptiest with enough left, so that leftovers get used. */
   bestFor: (printer: Printer) => Reel | null;
-  /** What comes nearest to what the job asks: the spool that it names, or of its kind the fullest; null if there is none. */
+  /**
+   * The closest match: the assigned spool, or else the fullest of the required filament. Null if there is
+   * none.
+   */
   nearest: Reel | null;
 }>;
 
@@ -41,7 +44,7 @@ export class Shelves {
       );
   }
 
-  /** What is in a printer's slots, in their order. */
+  /** The spools in a printer, in slot order. */
   loadedIn({ id }: Printer): readonly Reel[] {
     return this.#loaded.get(id) ?? [];
   }
@@ -54,7 +57,7 @@ export class Shelves {
     const group = job.material === null ? [] : (this.#groups.get(colourKey(job.material, job.colour)) ?? []);
     const first = firstWith(group, job.weightMg);
     const enough = group.slice(first, first + TRIED);
-    // What is in another printer is taken out there only where nothing else does.
+    // Take a spool from another printer only as a last resort.
     const inTurn = [...enough.filter(isOnShelf), ...enough.filter((reel) => !isOnShelf(reel))];
     const bestFor = (printer: Printer) => inTurn.find((reel) => fits(job, printer, reel)) ?? null;
     return { nearest: group.at(-1) ?? null, bestFor };
@@ -67,7 +70,7 @@ function fits(job: Job, printer: Printer, reel: Reel): boolean {
   return spoolMisfits(job, printer, reel, freeFor(job, reel.spool)).length === 0;
 }
 
-/** Where in a group the spools begin that have so much free. */
+/** Binary search for the first spool with at least `mg` unreserved. */
 function firstWith(group: readonly Reel[], mg: number): number {
   let [low, high] = [0, group.length];
   while (low < high) {

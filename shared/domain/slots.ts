@@ -1,9 +1,9 @@
-/** Which spool is in which slot of which printer: told by both, and changed for both at once. */
+/** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
 import type { Draft } from './draft.ts';
 import type { Printer, Spool } from './model.ts';
 import type { Id } from './text.ts';
 
-/** Puts a spool into a slot (from 1) that is empty, out of wherever it was. */
+/** Moves a spool into an empty slot (1-based). */
 export function load(draft: Draft, id: Id, printer: Id, slot: number): void {
   unload(draft, id, '');
   const spool = draft.get('spools', id);
@@ -13,7 +13,7 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number): void {
   draft.put('printers', { ...at, loaded: withSlot(at, slot, id) });
 }
 
-/** Takes a spool out of its slot, if it is in one, to a place. */
+/** Moves a spool to `location`, freeing its slot if it has one. */
 export function unload(draft: Draft, id: Id, location: string): void {
   const spool = draft.get('spools', id);
   if (spool === undefined) return;
@@ -34,8 +34,8 @@ function withSlot({ loaded }: Printer, slot: number, spool: Id | null): readonly
 }
 
 /**
- * Whoever starts a print from a spool has it in the printer: in a free slot, else in place of the last one's, which
- * goes to the shelf. One that is printing elsewhere stays there.
+ * Loads the spool for a new print into a free slot, or else replaces the spool in the last slot. A spool that
+ * is printing elsewhere is not moved.
  */
 export function mount(draft: Draft, spool: Spool, printer: Printer): void {
   if (spool.printer === printer.id || (spool.printer !== null && spool.printingMg > 0)) return;

@@ -1,4 +1,4 @@
-/** Rules of spools: physical reels, the grams on them and where they are. */
+/** Command handlers for spools. */
 import { z } from 'zod';
 import type { Answer } from './answers.ts';
 import type { Draft } from './draft.ts';
@@ -69,8 +69,8 @@ export const editSpool = command(editSchema(editableSpoolFields), (draft, { id, 
 const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(), note: Note.default('') });
 
 /**
- * What the scale says wins, even under what is reserved: jobs that then fall short wait. What a print under way took by then
- * is booked on it.
+ * The measured weight wins even if it is less than is reserved; affected jobs then wait. Usage so far is
+ * attributed to the running print.
  */
 export const weighSpool = command(Weighing, (draft, body, meta) => {
   const before = draft.get('spools', body.id);

@@ -1,6 +1,6 @@
 /**
- * Rules of starts: which printer and spool a copy of a job is printed on, whether it fits there, and its grams. At most
- * one print runs on a printer. What is promised to it lies on the spool that it prints from.
+ * Starts a print: chooses the printer and spool, checks that the job fits, and moves the copy's reservation
+ * to that spool. A printer runs at most one print at a time.
  */
 import { z } from 'zod';
 import type { Answer, Meta } from './answers.ts';
@@ -57,7 +57,7 @@ function chosenPrinter(draft: Draft, job: Job, asked: Id | undefined): Printer |
   return printer.retired ? retired('printers', id) : printer;
 }
 
-/** The spool that the job or whoever starts it names; else the first in the printer that fits. */
+/** Returns the assigned or requested spool, or else the first loaded one that fits. */
 function chosenSpool(draft: Draft, job: Job, printer: Printer, asked: Id | undefined): Spool | Answer {
   if (job.spool !== null && asked !== undefined && asked !== job.spool)
     return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'spool', id: asked } });
@@ -76,7 +76,7 @@ function fitsFrom(draft: Draft, job: Job, printer: Printer, id: Id): boolean {
   return !!spool && !!filament && fit(job, printer, { spool, filament }).length === 0;
 }
 
-/** The reasons that somebody may overrule. What runs and how much is left are rules of their own. */
+/** Checks the requirements that `anyway` skips. Busy printers and amounts are checked separately. */
 function misfits(draft: Draft, job: Job, printer: Printer, spool: Spool): Answer | null {
   const filament = draft.get('filaments', spool.filament);
   if (filament === undefined) return notFound('filaments', spool.filament);
@@ -110,10 +110,10 @@ function begin(draft: Draft, job: Job, printer: Printer, spool: Spool, meta: Met
   return accept(job.id);
 }
 
-/** Moves a copy's promise onto the spool that it will be printed from, or says what is missing there. */
+/** Moves one copy's reservation to the spool. Returns a refusal if too little is available. */
 function takeGrams(draft: Draft, job: Job, spool: Spool): Answer | null {
   if (job.spool !== null) {
-    // After a weighing less may be left than was promised; what runs already comes first.
+    // A weighing may have left less than is reserved. Running prints take precedence.
     const availableMg = spool.remainingMg - spool.printingMg;
     if (job.weightMg > availableMg) return insufficient(spool.id, availableMg, job.weightMg);
     draft.put('spools', { ...spool, printingMg: spool.printingMg + job.weightMg });
@@ -127,8 +127,9 @@ function takeGrams(draft: Draft, job: Job, spool: Spool): Answer | null {
 }
 
 /**
- * Why a copy cannot take its grams from this spool. What it was promised of the spool's own kind only moves: others are
- * promised no less by that, even where a weighing found too little for all.
+ * Checks that the spool has enough for one copy. If the copy's demand already covers this filament, the
+ * reservation only moves and takes nothing from other jobs, so it is allowed even if the material is
+ * overbooked.
  */
 function lacksForCopy(draft: Draft, job: Job, spool: Spool): Answer | null {
   const filament = draft.get('filaments', spool.filament);

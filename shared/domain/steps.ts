@@ -1,6 +1,6 @@
-/** Work in steps: whoever takes them decides what else has a turn in between. */
+/** Long-running work is written as generators, so that the caller decides when to yield to other work. */
 
-/** Takes all steps of a generator at once. */
+/** Runs a generator to completion and returns its result. */
 export function drain<T>(steps: Generator<unknown, T>): T {
   for (;;) {
     const step = steps.next();

@@ -1,4 +1,3 @@
-/** The records as they were at a moment. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -18,7 +17,7 @@ const text = (shop: State) =>
     Array.from({ length: shop.archive.activity.length }, (_, n) => shop.archive.activity.at(n)),
   ]);
 
-it('stay so whatever happens in the shop, each for whoever looked at that moment', () => {
+it("keeps each snapshot unchanged as the shop changes", () => {
   fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new Tables();
@@ -34,7 +33,7 @@ it('stay so whatever happens in the shop, each for whoever looked at that moment
   );
 });
 
-it('are gone through once each, whatever is made, changed and archived in the middle', () => {
+it("visits each record once despite writes during iteration", () => {
   const play = new Play().do(spool('S1'), job('A'), job('B'), job('C'));
   const still = play.still();
   const met: string[] = [];
@@ -46,7 +45,7 @@ it('are gone through once each, whatever is made, changed and archived in the mi
   expect(met).toEqual(['A', 'B', 'C']);
 });
 
-it('are told of no change any more once they are ended', () => {
+it("stops tracking changes after end()", () => {
   const play = new Play().do(spool('S1'), job('A'));
   const still = play.still();
   still.end();
@@ -54,10 +53,10 @@ it('are told of no change any more once they are ended', () => {
   expect(still.jobs.get('A')).toBe(play.jobs.get('A'));
 });
 
-it('promise what they promised then, also where grams go from one job to another meanwhile', () => {
+it("preserves free totals when a reservation moves in the live shop", () => {
   const shop = new Play().do(printer('P1'), spool('S1'), job('BIG', { copies: 5 }));
   const [still, layer] = [shop.still(), new Layer(shop.still())];
-  // Of 1,000 g, 500 are promised: to the material first, then to the spool.
+  // A reservation of 500 g out of 1,000 g moves from the material to the spool.
   shop.do({ type: 'job.edit', id: 'BIG', spool: 'S1' });
   expect(still.index.free.of('PLA', null)).toBe(1_000_000);
   const asked = CommandSchema.parse(job('FILE', { copies: 4 }));

@@ -1,6 +1,6 @@
 /**
- * The records as they were at one moment, for work that takes longer than that. Costs nothing to begin with, however many
- * there are: entities are immutable, and what is replaced meanwhile is kept here.
+ * A point-in-time view of the shop for long-running reads. Creating one takes constant time: entities are
+ * immutable, so it only keeps the old versions of those replaced later.
  */
 import { FreeGrams } from './free-grams.ts';
 import { LayeredTables } from './layered-tables.ts';
@@ -9,15 +9,15 @@ import type { Archive, Archives, Change, Entities, Indexes, State, TableName } f
 export class Still extends LayeredTables implements State {
   readonly archive: Archives;
   /**
-   * All but `free` go on: they may name what came later, and no longer name what belongs somewhere else by now. Of a
-   * filament that is called otherwise by now, `free` tells the grams under its new name.
+   * Only `free` is frozen. The other indexes are live, so they may list newer records and omit ones that have
+   * moved. `free` reports a renamed filament under its new name.
    */
   readonly index: Indexes;
   readonly #free: FreeGrams;
-  /** Nobody has a use for it any more: it is told of no further change. */
+  /** Releases the snapshot, which then stops tracking changes. */
   readonly end: () => void;
 
-  /** @param live which tells it of each change before that is made (`replaces`) */
+  /** @param live must call `beforeChange` ahead of each change */
   constructor(live: State, end: () => void) {
     super(live);
     this.end = end;
@@ -36,9 +36,9 @@ export class Still extends LayeredTables implements State {
     };
   }
 
-  /** @param before what the live table has under that id */
+  /** @param before the record's current value in the live table */
   replaces({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
-    // Takes back what the live sums are about to take.
+    // Cancel out the update that the live totals are about to receive.
     if (table === 'spools')
       this.#free.take({ table, id, entity: before ?? null } as Change, entity ?? undefined);
     const rows = this.rows(table);

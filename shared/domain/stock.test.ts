@@ -20,8 +20,8 @@ function told(play: Play) {
   );
 }
 
-describe('the stock of a filament', () => {
-  it('is what its spools hold, less what is promised of them and of its colour', () => {
+describe("stockOf", () => {
+  it("subtracts spool and colour reservations from the remaining weight", () => {
     const play = new Play()
       .do(filament('F1', 'One', 'Red', 800 * G))
       .do(spool('A', 'F1', 500 * G))
@@ -32,7 +32,7 @@ describe('the stock of a filament', () => {
     expect(stockOf(play)).toMatchObject([{ spools: 2, remainingMg: 900 * G, reservedMg: 100 * G }]);
   });
 
-  it('carries its part of what may come from several, by what each has free', () => {
+  it("splits a demand between matching filaments in proportion to their free weight", () => {
     const play = new Play()
       .do(filament('F1', 'One', 'Red'))
       .do(filament('F2', 'Two', 'red'))
@@ -42,11 +42,11 @@ describe('the stock of a filament', () => {
       .do(spool('C', 'F3', 700 * G))
       .do(job('J1', { colour: 'Red' }))
       .do(job('J2'));
-    // Red: 25 and 75 of the first. Then 75, 225 and 700 are free, of which any may give the second.
+    // J1 is split 25 and 75 between the reds. That leaves 75, 225 and 700 free to share J2.
     expect(told(play)).toEqual({ F1: [32.5, 67.5, 0], F2: [97.5, 202.5, 0], F3: [70, 630, 0] });
   });
 
-  it('leaves out spools that are retired, and filaments that are with nothing left', () => {
+  it("omits retired spools, and retired filaments without spools", () => {
     const play = new Play()
       .do(filament('F1', 'One', 'Red', 100 * G))
       .do(filament('F2', 'Two', 'Red'))
@@ -56,7 +56,7 @@ describe('the stock of a filament', () => {
     expect(told(play)).toEqual({ F1: [0, 0, 100] });
   });
 
-  it('together carries all that is asked of what the shop has', () => {
+  it("allocates the whole of every demand that has a matching filament", () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
         const play = new Play();

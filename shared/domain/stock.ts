@@ -1,32 +1,31 @@
-/** What is left on a spool and of a filament, judged the same wherever it is shown. */
+/** Stock levels of spools and filaments, shared by everything that displays them. */
 import { colourKey } from './free-grams.ts';
 import type { Demand, Filament, Shop, Spool } from './model.ts';
 import type { Id } from './text.ts';
 
-/** A spool with less than this part of its full weight left is low. */
+/** A spool is low below this fraction of its full weight. */
 const LOW = 0.1;
 
 export function isLow({ remainingMg, totalMg }: Pick<Spool, 'remainingMg' | 'totalMg'>): boolean {
   return remainingMg < totalMg * LOW;
 }
 
-/** What there is of one filament on its spools in use. */
+/** Totals over one filament's active spools. */
 export type FilamentStock = Readonly<{
   filament: Filament;
-  /** How many spools. */
+  /** Number of spools. */
   spools: number;
   remainingMg: number;
-  /** Promised to jobs that name one of the spools, and to running prints. */
+  /** Reserved for running prints and for jobs assigned to one of the spools. */
   reservedMg: number;
-  /** Its part of what jobs that name no spool are promised of its material and colour. */
+  /** This filament's share of the reservations made by material and colour. */
   demandedMg: number;
-  /** What nobody was promised; negative where a scale found less than that. */
+  /** Unreserved. Negative if a weighing found less than is reserved. */
   freeMg: number;
-  /** What is missing to the amount below which more is to be bought; 0 where nothing is, or nobody said one. */
+  /** Shortfall against the reorder threshold; 0 if there is no shortfall or no threshold. */
   missingMg: number;
 }>;
 
-/** Whether more of it is to be bought. */
 export const isToBuy = ({ filament, missingMg }: Pick<FilamentStock, 'filament' | 'missingMg'>) =>
   missingMg > 0 && !filament.retired;
 
@@ -39,8 +38,8 @@ type Sums = {
 };
 
 /**
- * The stock of each filament, in no order; of retired ones, where there are spools left. A job that names no spool may
- * get its grams from any filament that fits: each carries a part of the promise, by what it has free.
+ * Returns each filament's stock, unordered. Retired filaments appear only if they still have spools. Demands
+ * are split between matching filaments in proportion to their free weight.
  */
 export function stockOf({
   filaments,
@@ -71,7 +70,7 @@ export function stockOf({
 
 const freeOf = ({ remainingMg, reservedMg, demandedMg }: Sums) => remainingMg - reservedMg - demandedMg;
 
-/** First what is asked of a colour, then what may be any: as promises are counted (`promises.ts`). */
+/** Allocates single-colour demands before any-colour ones, matching how reservations nest. */
 function share(stock: readonly Sums[], demands: readonly Demand[]): void {
   const groups = new Map<string, Sums[]>();
   const ordered = [...stock].sort((a, b) => (a.filament.id < b.filament.id ? -1 : 1));
@@ -88,7 +87,7 @@ function share(stock: readonly Sums[], demands: readonly Demand[]): void {
   for (const { id, reservedMg } of [...ofColour, ...ofAny]) spread(groups.get(id) ?? [], reservedMg);
 }
 
-/** Adds whole milligrams to each by what it has free, or to all alike where nothing is; together they are `mg`. */
+/** Splits exactly `mg` into integer shares by free weight, or equally if nothing is free. */
 function spread(group: readonly Sums[], mg: number): void {
   const free = group.map((sum) => Math.max(0, freeOf(sum)));
   const total = free.reduce((sum, one) => sum + one, 0);

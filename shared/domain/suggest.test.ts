@@ -1,4 +1,3 @@
-/** Where a job would fit, and why it waits. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { apply } from './apply.ts';
@@ -13,8 +12,8 @@ const look = (play: Play, id: string) => waitingJob(play, play.job(id));
 const printers = ({ places }: Waiting) => places.map((place) => place.printer);
 const codes = ({ reasons }: Waiting) => reasons.map(({ code }) => code);
 
-describe('a job', () => {
-  it('goes where its filament is loaded, then where it only has to be put in, longest idle first', () => {
+describe("suggestions for a job", () => {
+  it("prefer printers with the filament loaded, then the longest idle", () => {
     const play = new Play().do(
       printer('P1'),
       printer('P2'),
@@ -43,7 +42,7 @@ describe('a job', () => {
     });
   });
 
-  it('uses up the rests of spools first, if they last', () => {
+  it("prefer the emptiest spool that has enough", () => {
     const play = new Play().do(
       printer('P1'),
       spool('S1'),
@@ -53,7 +52,7 @@ describe('a job', () => {
     expect(look(play.do(job('A')), 'A').places[0]).toMatchObject({ spool: 'S3', changes: 1 });
   });
 
-  it('waits for a plate, a print or a mechanic, and says for which', () => {
+  it("report an uncleared plate, a busy printer or maintenance", () => {
     const play = new Play().do(
       printer('P1'),
       printer('P2'),
@@ -85,7 +84,7 @@ describe('a job', () => {
     );
   });
 
-  it('that no printer suits says what the nearest one lacks', () => {
+  it("report the mismatches of the closest printer if none fits", () => {
     const play = new Play().do(
       printer('P1', { nozzlesUm: [400], tags: [] }),
       printer('P2', { nozzlesUm: [400], tags: ['dry'] }),
@@ -96,7 +95,7 @@ describe('a job', () => {
     expect(codes(look(new Play().do(spool('S1'), job('A')), 'A'))).toEqual(['noPrinter']);
   });
 
-  it('says how much its spool, or the fullest of its kind, has left', () => {
+  it("report what is left on the assigned or fullest matching spool", () => {
     const play = new Play().do(
       printer('P1'),
       spool('S1'),
@@ -108,7 +107,7 @@ describe('a job', () => {
     expect(look(play, 'B').reasons).toEqual([{ code: 'grams', wantsMg: 100 * G, freeMg: 90 * G }]);
   });
 
-  it('on hold waits for nothing else', () => {
+  it("give no other reason if the job is on hold", () => {
     const play = new Play().do(printer('P1'), spool('S1'), job('A'), {
       type: 'job.hold',
       id: 'A',
@@ -118,7 +117,7 @@ describe('a job', () => {
   });
 });
 
-it('what has nothing in its way can be started, and what has something cannot', () => {
+it("a suggested placement can start only if it has no obstacles", () => {
   let started = 0;
   fc.assert(
     fc.property(commandLogs, (log) => {
@@ -130,7 +129,7 @@ it('what has nothing in its way can be started, and what has something cannot', 
           const start = CommandSchema.parse({ type: 'job.start', id, printer: on, spool: from ?? undefined });
           const { answer } = apply(play, start, metaOf(9_999));
           if (obstacles.length > 0) expect([answer.ok, obstacles]).toEqual([false, obstacles]);
-          // A spool's grams may all be promised to jobs that ask for its material in another way.
+          // The spool's filament may be fully reserved by material or colour for other jobs.
           else if (!answer.ok) expect(answer.refusal.code).toBe('insufficientFilament');
           else started += 1;
         }
@@ -138,6 +137,6 @@ it('what has nothing in its way can be started, and what has something cannot', 
     }),
     { numRuns: 600 },
   );
-  // Some 260 ± 20 are: the bound tells that the logs try something, and must not be missed by chance.
+  // Typically 260 ± 20. The bound guards against a vacuous test and is loose enough not to flake.
   expect(started).toBeGreaterThan(100);
 });

@@ -1,8 +1,7 @@
 /**
- * The queue as people read it: for each job the printers that it would fit, best first, and what is in the way. Jobs
- * come in the order of the queue (priority, due date); a job's printers by what stands in the way now, then by fewest
- * filament changes, then by who has been idle for longest, so that no printer wears out first. A start is checked
- * again by the rules: this only says what is worth trying.
+ * Suggests printers for each queued job, best first, and lists what blocks it. Printers are ranked by current
+ * obstacles, then fewest filament changes, then longest idle time to spread wear. Suggestions are advisory:
+ * `job.start` checks again.
  */
 import { type Misfit, printerMisfits, type Reel, freeFor, spoolMisfits } from './fit.ts';
 import type { Job, Printer, Shop } from './model.ts';
@@ -14,11 +13,11 @@ import type { Id } from './text.ts';
 /** A printer that a job would fit. */
 export type Place = Readonly<{
   printer: Id;
-  /** From which spool; null where there is none that would do. */
+  /** The spool to use, or null if none is suitable. */
   spool: Id | null;
-  /** Spools to be put in first. */
+  /** Number of spools to load first. */
   changes: 0 | 1;
-  /** What is in the way now; nothing: it can start. */
+  /** Empty if the job can start now. */
   obstacles: readonly Misfit[];
 }>;
 
@@ -26,16 +25,16 @@ export type Waiting = Readonly<{
   job: Id;
   held: boolean;
   places: readonly Place[];
-  /** Why it waits; nothing where it could start on the first of its places. */
+  /** Why the job is waiting. Empty if it can start on the first placement. */
   reasons: readonly Misfit[];
 }>;
 
-/** What passes by itself; the rest of a printer's misfits stay as long as printer and job are what they are. */
+/** Mismatches that clear up without editing the job or the printer. */
 const PASSING: ReadonlySet<Misfit['code']> = new Set(['busy', 'plate', 'maintenance']);
 
 /**
- * Each job of which copies wait, in the order of the queue.
- * @param shop is looked at once, when the first job is asked for: it must not change while this is iterated
+ * Yields suggestions for each job with waiting copies, in queue order.
+ * @param shop indexed once, on the first iteration; must not change while iterating
  */
 export function* waitingJobs(shop: Shop): Generator<Waiting> {
   const matcher = new Matcher(shop);
@@ -43,12 +42,12 @@ export function* waitingJobs(shop: Shop): Generator<Waiting> {
   for (const job of jobs.sort(inQueueOrder)) yield matcher.look(job);
 }
 
-/** The same for one job. */
+/** Returns the suggestions for one job. */
 export function waitingJob(shop: Shop, job: Job): Waiting {
   return new Matcher(shop).look(job);
 }
 
-/** A printer that suits, with those of its spools that would do if they last. */
+/** A compatible printer with its loaded spools of the right filament, whatever their weight. */
 type Suited = Readonly<{
   printer: Printer;
   passing: readonly Misfit[];
@@ -63,7 +62,7 @@ class Matcher {
   readonly #shelves: Shelves;
   readonly #printers: readonly Printer[];
   readonly #idleSince = new Map<Id, number>();
-  /** Many jobs ask for the same of printers and spools, and differ in how much they need. */
+  /** Cached by requirements, since many jobs differ only in weight. */
   readonly #suiting = new Map<string, Suiting>();
 
   constructor(shop: Shop) {
@@ -85,7 +84,7 @@ class Matcher {
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons };
   }
 
-  /** The printers that suit a job, whatever they do now; if none does, why the nearest does not. */
+  /** Returns the compatible printers, even if busy, and the mismatches of the closest incompatible one. */
   #suitingFor(job: Job): Suiting {
     const { printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour } = job;
     const asked = [printer, nozzleUm, plate, widthMm, depthMm, heightMm, tags, spool, material, colour];
@@ -129,7 +128,7 @@ class Matcher {
   }
 }
 
-/** Whether the spool would do for the job, if there is enough on it. */
+/** Whether the spool suits the job, ignoring weight. */
 function isOfKind(job: Job, printer: Printer, reel: Reel): boolean {
   return spoolMisfits(job, printer, reel, Infinity).length === 0;
 }
@@ -138,7 +137,7 @@ function byMerit(one: Merit, other: Merit): number {
   return (
     one.weight - other.weight ||
     one.place.changes - other.place.changes ||
-    // Infinity is the same as Infinity: both print now.
+    // Two busy printers are both Infinity, and their difference would be NaN.
     (one.idleSince === other.idleSince ? 0 : one.idleSince - other.idleSince) ||
     (one.place.printer < other.place.printer ? -1 : 1)
   );
@@ -146,7 +145,7 @@ function byMerit(one: Merit, other: Merit): number {
 
 const NO_PRINTER: Misfit = { code: 'noPrinter' };
 
-/** A plate is cleared in a minute; whatever else is in the way takes longer. */
+/** Clearing a plate is quick, so it costs less than other obstacles. */
 function weightOf(obstacles: readonly Misfit[]): number {
   return obstacles.reduce((sum, { code }) => sum + (code === 'plate' ? 1 : 2), 0);
 }

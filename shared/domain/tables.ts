@@ -21,11 +21,10 @@ import type {
 import { Still } from './still.ts';
 import type { Id } from './text.ts';
 
-/** An archive that can be added to. */
 export type Filed<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type FiledArchives = Readonly<{ [A in ArchiveName]: Filed<Archived[A]> }>;
 
-/** One map a table. Entities in them are never mutated. */
+/** One Map per table. The entities are never mutated. */
 export class ShopTables implements Shop {
   readonly filaments = new Map<Id, Filament>();
   readonly spools = new Map<Id, Spool>();
@@ -37,16 +36,16 @@ export class ShopTables implements Shop {
 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);
-    // Change pairs each table with its own entity type; the compiler cannot see that across a union.
+    // `Change` pairs each table with its entity type, but TypeScript cannot correlate them across a union.
     else (this[table] as Map<Id, typeof entity>).set(id, entity);
   }
 }
 
-/** The mutable holder of all that a shop is. */
+/** A shop's complete mutable state: tables, archives and indexes. */
 export class Tables extends ShopTables implements State {
   readonly archive: FiledArchives;
   readonly #index = new ShopIndexes(this.filaments);
-  /** Held by whoever works with them alone: what nobody ended goes when it is collected. */
+  /** Held weakly, so that a snapshot that is never ended can still be garbage collected. */
   readonly #stills = new Set<WeakRef<Still>>();
 
   constructor(archive: FiledArchives = inMemory()) {
@@ -65,7 +64,7 @@ export class Tables extends ShopTables implements State {
     return still;
   }
 
-  /** Puts in what `apply` said changed. */
+  /** Writes the output of `apply`. */
   commit(changes: readonly Change[], filings: readonly Filing[] = []): void {
     const stills = this.#stills.size === 0 ? [] : this.#heldStills();
     for (const change of changes) {

@@ -1,4 +1,7 @@
-/** Takes a job and its running prints out of whatever counts them, and counts them again as they have become. */
+/**
+ * Removes a job and its running prints from reservations and printer counters, and adds them back after an
+ * undo.
+ */
 import type { Answer } from './answers.ts';
 import type { Draft } from './draft.ts';
 import { countOn } from './jobs.ts';
@@ -8,7 +11,7 @@ import { asksAlone, hold, isSameSource, promise, promisedMg, promiseMore, waitin
 import { edit, refuse, retired } from './rule.ts';
 import { type Id, sameText } from './text.ts';
 
-/** A job, and the copies of it that are being printed. */
+/** A job with its running prints. */
 export type Underway = Readonly<{ job: Job; prints: readonly Print[] }>;
 
 export function discount(draft: Draft, { job, prints }: Underway): void {
@@ -21,7 +24,10 @@ export function discount(draft: Draft, { job, prints }: Underway): void {
   promise(draft, job, -promisedMg(job));
 }
 
-/** @param next as it is to be, but for what its prints tell @param before what was counted until now */
+/**
+ * @param next the restored job, apart from the fields derived from its prints
+ * @param before what was passed to `detachJob`
+ */
 export function recount(draft: Draft, next: Job, before: Underway): Answer | null {
   const prints = runningPrints(draft, next);
   const running = prints.length;
@@ -43,7 +49,7 @@ export function recount(draft: Draft, next: Job, before: Underway): Answer | nul
   return isOpen ? wait(draft, job, before) : null;
 }
 
-/** Why a print that was not running cannot be again. */
+/** Returns a refusal if an ended print cannot be resumed, otherwise null. */
 function cannotGoOn(draft: Draft, print: Print): Answer | null {
   const printer = draft.get('printers', print.printer);
   if (printer === undefined || printer.retired) return retired('printers', print.printer);
@@ -51,13 +57,16 @@ function cannotGoOn(draft: Draft, print: Print): Answer | null {
     const other = draft.get('prints', printer.print);
     return refuse({ code: 'printerBusy', params: { printer: printer.id, job: other?.job ?? '' } });
   }
-  // Something else was printed there since.
+  // The printer has run another print since.
   if (printer.state === 'plate' || lastPrintOn(draft, printer.id)?.id !== print.id)
     return refuse({ code: 'changedSince', params: { kind: 'printer', id: printer.id } });
   return null;
 }
 
-/** Copies that are not printed are promised their grams; more than before only if nobody else was promised them. */
+/**
+ * Reserves filament for the waiting copies. A reservation can grow only if that takes nothing from other
+ * jobs.
+ */
 function wait(draft: Draft, job: Job, before: Underway): Answer | null {
   const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
   if (printer?.retired === true) return retired('printers', printer.id);
@@ -70,7 +79,7 @@ function wait(draft: Draft, job: Job, before: Underway): Answer | null {
   return null;
 }
 
-/** How much of what the job asks for it was promised before, whether copies waited for it or were printed from it. */
+/** How much of the job's required filament was previously reserved for its waiting and running copies. */
 function hadMg(draft: Draft, job: Job, before: Underway): number {
   const waitedMg =
     isSameSource(before.job, job) && before.job.completedAt === null ? promisedMg(before.job) : 0;

@@ -1,15 +1,17 @@
 import { z } from 'zod';
 import { lowerCase } from './letter-case.ts';
 
-/** Names that would be traps as object keys; ids never are keys, but nobody needs them either. */
+/** Unsafe as object keys. Ids are never used as keys, so this is only a precaution. */
 const reserved = new Set(['__proto__', 'constructor', 'prototype']);
 
-/** Cc: C0, DEL and C1 controls; Cf bidirectional overrides would let a name lie about itself. */
+/**
+ * C0, DEL and C1 controls, line separators, and bidirectional overrides, which could be used to spoof a name.
+ */
 const controls = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]/u;
 
 /**
- * One line of text as users type it: trimmed, no control characters. Lone surrogates are refused:
- * they do not survive UTF-8, and replicas would differ. `reason` is for forms, which say it in other languages.
+ * A trimmed line of user input without control characters. Lone surrogates are rejected because they do not
+ * survive UTF-8, so replicas would diverge. `reason` lets forms translate the error.
  */
 export function line(maximum: number) {
   return z
@@ -26,7 +28,7 @@ export function line(maximum: number) {
     });
 }
 
-/** A line that must say something. */
+/** A non-empty `line`. */
 export function requiredLine(maximum: number) {
   return line(maximum).min(1, 'must not be empty');
 }
@@ -38,10 +40,10 @@ export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
 });
 export type Id = z.infer<typeof Id>;
 
-/** Names that differ in letter case alone are one name. */
+/** Case-insensitive equality. */
 export const sameText = (one: string, other: string) => lowerCase(one) === lowerCase(other);
 
-/** Generated ids count upwards: the shorter one comes first. */
+/** Compares by length first, so that generated ids sort numerically. */
 export function byId(one: Id, other: Id): number {
   return one.length - other.length || (one < other ? -1 : one === other ? 0 : 1);
 }

@@ -1,6 +1,7 @@
 /**
- * Undoes an activity, provided that every record it changed is still as it left it. Changes are reverted through the
- * ordinary command handlers, so an undo passes the same checks as a manual change. Print events are in `rewind.ts`.
+ * Undoes an activity, provided that every record it changed is still as it left it. Changes are reverted
+ * through the ordinary command handlers, so an undo passes the same checks as a manual change. Print events
+ * are in `undo-print.ts`.
  */
 import { z } from 'zod';
 import { type ActivityChange, field, leftAs, same } from './activity.ts';
@@ -18,7 +19,7 @@ import { accept, command, type CommandDefinition, edit, refuse } from './rule.ts
 import { editSpool, moveSpool, restoreSpool, retireSpool, setWeight, weighSpool } from './spools.ts';
 import { Id } from './text.ts';
 
-/** The most activities in one undo list. */
+/** Maximum number of activities in one undo list. */
 export const MAX_UNDO = 200;
 /** An undo list stops after activities with this many records in total, so that it cannot stall the event loop. */
 export const MAX_UNDO_RECORDS = 1_000;
@@ -45,7 +46,7 @@ export const isUnchanged = (change: ActivityChange, record: object | undefined) 
 
 type Filed = (activity: Id) => Activity | undefined;
 
-/** What was done at first, where an activity took back another one, which may have taken back another one. */
+/** Follows a chain of undos back to the original command's type. */
 function firstDone(activity: Activity, filed: Filed): string {
   let first = activity;
   while (first.undoes !== null) {
@@ -69,7 +70,7 @@ export const undoActivity = command(Undo, (draft, { id }, meta) => {
   return revertAll(draft, activity, done, meta) ?? accept(id);
 });
 
-/** `rewind` moves copies by their difference, so the same edit must not be undone twice. */
+/** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
 function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null {
   const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
   const job = edited && draft.get('jobs', edited.id);
@@ -85,7 +86,7 @@ function rewindEdit(draft: Draft, activity: Activity, meta: Meta): Answer | null
 function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): Answer | null {
   const changes =
     action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
-  // What a scale told of a print may be another spool's by now, or was said to be less.
+  // Since the weighing, the print may have changed spool or had its usage reduced.
   const [spool, print] = (['spools', 'prints'] as const).map((of) =>
     changes.find(({ table }) => table === of),
   );
@@ -108,7 +109,7 @@ function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta)
 /** Whether reverting the change takes its record out of use. Records are never deleted. */
 const removesRecord = ({ before }: ActivityChange) => before === null || before.retired === true;
 
-/** A filament that was created together with spools stays if other spools use it by now. */
+/** Keeps a filament that was created together with spools if other spools now use it. */
 function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[]): readonly ActivityChange[] {
   const spools = changes.filter(({ table }) => table === 'spools');
   const isShared = changes.some(
@@ -126,7 +127,7 @@ function phaseOf(change: ActivityChange): number {
   return removesRecord(change) ? 1 : -1;
 }
 
-/** What a weighing booked on a print. */
+/** The usage that a weighing attributed to a print. */
 const bookedBy = ({ before, after }: ActivityChange) =>
   Number(after?.usedMg ?? 0) - Number(before?.usedMg ?? 0);
 
@@ -159,7 +160,7 @@ function revertFields(
   before: Fields,
   meta: Meta,
 ): Answer {
-  /** Goes by the rule of a command, with the fields among `before` that it takes. */
+  /** Runs a command's handler with the fields of `before` that its schema accepts. */
   const byHand = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): Answer => {
     const body = schema.safeParse({ ...before, id }).data;
     return body === undefined
@@ -171,7 +172,7 @@ function revertFields(
       return byHand(editFilament);
     case 'printers': {
       const { state } = before as Partial<Printer>;
-      // It was cleared since, with a start.
+      // A later start has cleared the plate.
       if (state === 'plate' && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
@@ -187,7 +188,7 @@ function revertFields(
       return byHand(editSpool);
     case 'jobs': {
       const { held, rank, orderDueAt, priority } = before as Partial<Job>;
-      // A due date takes the job's place along, which had been changed by itself.
+      // Editing the due date resets the sort date, which a move may have set independently.
       const place = draft.get('jobs', id)?.orderDueAt;
       const answer = byHand(editJob);
       const now = draft.get('jobs', id);
@@ -200,12 +201,12 @@ function revertFields(
       });
     }
     case 'prints': {
-      // A weighing while it ran; what it took since is known otherwise.
+      // Reverts a mid-print weighing. Once the print has ended, its final usage supersedes that.
       const print = draft.get('prints', id);
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       const { usedMg = print.usedMg } = before as Partial<Print>;
-      // It may be planned with less by now.
+      // The print's planned amount may have shrunk since.
       if (usedMg - print.usedMg > plannedNow(draft, print))
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       rebook(draft, print, usedMg);

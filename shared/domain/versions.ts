@@ -1,8 +1,8 @@
 /**
  * The newest version of the command rules that this program implements.
  *
- * Every node must get the same result from the same log. After the first release, a change to what a command does
- * therefore needs a new version (at most one per release), selected by `Meta.version`. A cluster moves to it once
- * its members support it (`upgradeOf`), and a node stops before an entry of a version that it does not know.
+ * Every node must get the same result from the same log. After the first release, a change to what a command
+ * does therefore needs a new version (at most one per release), selected by `Meta.version`. A cluster moves
+ * to it once its members support it, and a node stops before an entry of a version that it does not know.
  */
 export const RULES_VERSION = 1;

@@ -15,19 +15,19 @@ const cells = (text: string) => [...parseCsv(text)].map((row) => (row.kind === '
 const lines = (text: string) => [...parseCsv(text)].map(({ line }) => line);
 const fault = (text: string): CsvRow | CsvFault | undefined => [...parseCsv(text)].at(-1);
 
-describe('reading', () => {
+describe("parseCsv", () => {
   it.each([
     ['plain', (length: number) => 'x'.repeat(length)],
     ['quoted', (length: number) => `"${'x'.repeat(length - 2)}"`],
-    ['quoted twice', (length: number) => `"${'x'.repeat(length - 4)}"""`],
+    ['escaped quote', (length: number) => `"${'x'.repeat(length - 4)}"""`],
     ['empty cells', (length: number) => ','.repeat(length)],
-  ])('takes the longest row, and no longer one: %s', (_what, row) => {
+  ])("accepts rows up to MAX_ROW and rejects longer ones: %s", (_what, row) => {
     expect(lines(`a,b\n${row(MAX_ROW)}\nc`)).toEqual([1, 2, 3]);
     for (const more of [1, 2, 3])
       expect(fault(`a,b\n${row(MAX_ROW + more)}\nc`)).toMatchObject({ line: 2, why: { code: 'longRow' } });
   });
 
-  it('takes CRLF, LF and CR for the end of a line, and needs none after the last', () => {
+  it("accepts CRLF, LF and CR, with or without a final line break", () => {
     for (const end of ['\r\n', '\n', '\r']) {
       expect(cells(`a,b${end}1,2${end}`)).toEqual([
         ['a', 'b'],
@@ -40,14 +40,14 @@ describe('reading', () => {
     }
   });
 
-  it('gives quoted cells as they are, with delimiters, quotes and line ends', () => {
+  it("preserves delimiters, quotes and line breaks in quoted cells", () => {
     expect(cells('a,b\n"1,""2""\r\n3","4"')).toEqual([
       ['a', 'b'],
       ['1,"2"\r\n3', '4'],
     ]);
   });
 
-  it('keeps empty cells, also the last', () => {
+  it("keeps empty cells, including trailing ones", () => {
     expect(cells('a,b,\n,,\n"",x,')).toEqual([
       ['a', 'b', ''],
       ['', '', ''],
@@ -55,7 +55,7 @@ describe('reading', () => {
     ]);
   });
 
-  it('says in which line a row begins, whatever lies in its cells', () => {
+  it("reports the starting line of rows with multi-line cells", () => {
     expect(lines('a\n"1\r\n2\r3\n4"\n5\n\n7')).toEqual([1, 2, 6, 7, 8]);
   });
 
@@ -70,18 +70,18 @@ describe('reading', () => {
     ['"a,b,c";d', ';'],
     ['a', ','],
     ['', ','],
-  ])('finds in %j that %j divides', (text, delimiter) => expect(detectDelimiter(text)).toBe(delimiter));
+  ])("detects the delimiter of %j as %j", (text, delimiter) => expect(detectDelimiter(text)).toBe(delimiter));
 
-  it('says where a quote is never closed: at the quote', () => {
+  it("reports an unclosed quote at the opening quote", () => {
     expect(fault('a,b\n1,"2\n3')).toMatchObject({ kind: 'fault', line: 2, column: 3 });
   });
 
-  it('says where a quote stands in the middle of a cell', () => {
+  it("reports the position of a stray quote", () => {
     expect(fault('a,b\r\n1,2"3"')).toMatchObject({ kind: 'fault', line: 2, column: 4 });
     expect(fault('"a" ,b')).toMatchObject({ kind: 'fault', line: 1, column: 4 });
   });
 
-  it('says where a NUL stands, also within quotes', () => {
+  it("reports the position of a NUL, even inside quotes", () => {
     expect(fault('\uFEFFa\n"b\0"')).toMatchObject({ kind: 'fault', line: 2, column: 3 });
   });
 
@@ -96,22 +96,22 @@ describe('reading', () => {
     }
   });
 
-  it('gives the rows before a fault', () => {
+  it("yields the rows before a syntax error", () => {
     expect(cells('a\n1\n2"')).toMatchObject([['a'], ['1'], { kind: 'fault', line: 3 }]);
   });
 });
 
-describe('writing', () => {
+describe("writeCsv", () => {
   const csvCell = (text: string) => [...writeCsv([[text]])].join('').slice(0, -2);
 
-  it('protects what a spreadsheet would calculate, and no plain number', () => {
+  it("escapes formulas but not plain numbers", () => {
     const written = ['=1', '+1', '-x', '@a', '-5', '-0.25', 'a=b', "'=1", "'a"].map(csvCell);
     expect(written).toEqual(["'=1", "'+1", "'-x", "'@a", '-5', '-0.25', 'a=b', "''=1", "'a"]);
     expect(csvCell('\tx')).toBe('"\'\tx"');
     expect(csvCell('\rx')).toBe('"\'\rx"');
   });
 
-  it('quotes where it has to, for whichever delimiter', () => {
+  it("quotes cells with any delimiter, a quote or surrounding whitespace", () => {
     expect(['a', 'a b', ' a', 'a,', 'a;', 'a\t', 'a"'].map(csvCell)).toEqual([
       'a',
       'a b',
@@ -124,7 +124,7 @@ describe('writing', () => {
   });
 });
 
-// Often of what matters to CSV and to spreadsheets, else of anything.
+// Biased towards characters that are special in CSV or spreadsheets.
 const text = fc.string({
   unit: fc.oneof(
     fc.constantFrom("'", '=', '+', '-', '@', '"', ',', ';', '\t', '\r', '\n', '5', '.', ' '),
@@ -138,7 +138,7 @@ const table = fc
     fc.array(fc.array(text, { minLength: width, maxLength: width }), { minLength: 1, maxLength: 6 }),
   );
 
-it('what was written is read as it was, with any delimiter', () => {
+it("round-trips any table with any delimiter", () => {
   fc.assert(
     fc.property(table, fc.constantFrom(...DELIMITERS), (rows, delimiter) => {
       const csv = [...writeCsv(rows, delimiter)].join('');
@@ -150,7 +150,7 @@ it('what was written is read as it was, with any delimiter', () => {
   );
 });
 
-it('reads 100,000 rows one by one, and can stop after any of them', () => {
+it("streams 100,000 rows and can stop early", () => {
   const csv = `a,b,c\n${'S-0001,"a ""quoted"" cell",12.5\n'.repeat(100_000)}`;
   const started = performance.now();
   let rows = 0;

@@ -11,23 +11,26 @@ import { type Said, said } from '../contract/file-flaws.ts';
 export const DELIMITERS = [',', ';', '\t'] as const;
 export type Delimiter = (typeof DELIMITERS)[number];
 
-/** Both counted from 1; `column` in characters. */
+/** Both are 1-based; `column` counts characters. */
 export type CsvPlace = Readonly<{ line: number; column: number }>;
-/** `line`: where the row begins, from 1; quoted cells may go on over further lines. */
+/** `line` is the 1-based line on which the row starts. Quoted cells may span further lines. */
 export type CsvRow = Readonly<{
   kind: 'row';
   line: number;
   cells: readonly string[];
   delimiter: Delimiter;
-  /** Where a cell begins. @param cell from 0 */
+  /**
+   * Returns the position where a cell starts.
+   * @param cell 0-based index
+   */
   place: (cell: number) => CsvPlace;
 }>;
-/** Where the text is no CSV. Nothing comes after it. */
+/** A syntax error. Parsing stops after it. */
 export type CsvFault = CsvPlace & Required<Said> & Readonly<{ kind: 'fault' }>;
 
 const [LF, CR] = [10, 13];
 
-/** The line and the column, both from 1, of a place in a text. */
+/** Converts an offset to a 1-based line and column. */
 export function placeIn(text: string, offset: number): CsvPlace {
   let [line, start] = [1, 0];
   for (let at = 0; at < offset; at++) {
@@ -39,10 +42,10 @@ export function placeIn(text: string, offset: number): CsvPlace {
   return { line, column: offset - start + 1 };
 }
 
-/** In characters, ten times what a record comes to: a row is read in one go, which no other work can have a turn in. */
+/** Maximum row length in characters, ten times what a record needs. A row is parsed without yielding. */
 export const MAX_ROW = 65_536;
 
-/** The delimiter that the first line has most of outside quotes; a comma where it has none. */
+/** Returns the most frequent unquoted delimiter in the first line, defaulting to a comma. */
 export function detectDelimiter(text: string): Delimiter {
   const counts = { ',': 0, ';': 0, '\t': 0 };
   let quoted = false;
@@ -56,14 +59,14 @@ export function detectDelimiter(text: string): Delimiter {
   return DELIMITERS.reduce((most, one) => (counts[one] > counts[most] ? one : most));
 }
 
-/** Programs that guess an encoding guess right with it: without one, Excel takes UTF-8 for something else. */
+/** Without a byte order mark, Excel misdetects UTF-8. */
 export const BYTE_ORDER_MARK = '\uFEFF';
 const without = (text: string) => (text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text);
 
 /**
- * The rows of a text, or those before the place where it is none, and that place.
- * @param text with or without a byte order mark; lines may end in CRLF, LF or CR
- * @param delimiter detected from the first line where it is not given
+ * Yields the rows of a text, ending with the first syntax error if there is one.
+ * @param text may start with a byte order mark; lines may end in CRLF, LF or CR
+ * @param delimiter detected from the first line if omitted
  */
 export function* parseCsv(text: string, delimiter?: Delimiter): Generator<CsvRow | CsvFault, undefined> {
   const all = without(text);
@@ -170,21 +173,21 @@ function locateError(
   return [offset, text.includes('"', end) ? said('longRow', { most: MAX_ROW }) : said('openQuote')];
 }
 
-/** What a spreadsheet takes for a formula, and what looks as if this writer had protected one. */
+/** Matches cells that a spreadsheet would evaluate, and cells that look already escaped. */
 const FORMULA = /^'*[=+\-@\t\r]/;
 const PROTECTED = /^'+[=+\-@\t\r]/;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
 const QUOTED = /[,;\t"\r\n]|^\s|\s$/;
 
-/** A cell as it was meant: without the apostrophe that keeps spreadsheets from calculating it. */
+/** Removes the apostrophe added by `escapeFormula`. */
 export const meant = (cell: string) => (PROTECTED.test(cell) ? cell.slice(1) : cell);
 
 /** The library's `escape_formulas` is not used: it also escapes negative numbers, and cannot be reversed on import. */
 const escapeFormula = (text: string) => (FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text);
 
 /**
- * Each row as a line of text with its CRLF. `meant` of what `parseCsv` makes of them is what went in.
- * @param rows of at least one cell each
+ * Yields each row as a CRLF-terminated line. `parseCsv` followed by `unescapeFormula` restores the input.
+ * @param rows each must have at least one cell
  */
 export function* writeCsv(
   rows: Iterable<readonly string[]>,

@@ -1,6 +1,6 @@
 /**
- * The text of a file of which nobody said how it is encoded. What was assumed is told, so that a person can look at
- * it; what cannot be told for sure is refused: a colour's name with the wrong letters would be kept for good.
+ * Decodes a file of unknown encoding and reports the encoding it detected. Ambiguous input is rejected,
+ * because a garbled name would be stored permanently.
  */
 import { type Said, said } from '../contract/file-flaws.ts';
 import { placeIn } from './csv.ts';
@@ -10,15 +10,16 @@ export type Decoded =
   | Readonly<{ ok: true; text: string; encoding: Encoding }>
   | (Readonly<{ ok: false; line: number; column: number }> & Required<Said>);
 
-/** 0x80 to 0x9f of windows-1252; the five that mean nothing are blank. */
+/** Bytes 0x80 to 0x9f of windows-1252. The five unassigned ones are spaces. */
 const HIGH = '€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ';
 
-/** So many bytes are looked at before other work can have a turn. */
+/** Bytes scanned between yields. */
 const AT_A_TIME = 65_536;
 
 /**
- * The text of a file, without its byte order mark, or the first place where it is none; step by step: between any two of
- * them other work can have a turn. UTF-8; UTF-16 where a mark says so; else windows-1252, if it can be nothing else.
+ * Incrementally decodes a file, dropping its byte order mark, or returns the position of the first invalid
+ * byte. Uses UTF-16 if the mark says so, otherwise UTF-8, and windows-1252 only if no other reading is
+ * plausible.
  */
 export function* decodeSteps(bytes: Uint8Array): Generator<undefined, Decoded> {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return yield* utf16(bytes, 'utf-16le');
@@ -73,7 +74,7 @@ function* windows1252(bytes: Uint8Array): Generator<undefined, Decoded> {
   return { ok: true, text: parts.join('') + part, encoding: 'windows-1252' };
 }
 
-/** Where bytes are no UTF-8 for the first time, and whether any letter beyond ASCII is UTF-8 all the same. */
+/** Finds the first invalid UTF-8 byte, and whether there is any valid multi-byte sequence (`beyond`). */
 function* scanUtf8(bytes: Uint8Array): Generator<undefined, Readonly<{ invalid: number; beyond: boolean }>> {
   let [at, invalid, beyond, turn] = [0, bytes.length, false, AT_A_TIME];
   while (at < bytes.length) {
@@ -89,7 +90,7 @@ function* scanUtf8(bytes: Uint8Array): Generator<undefined, Readonly<{ invalid: 
   return { invalid, beyond };
 }
 
-/** How many bytes the UTF-8 character there has; 0 where there is none. */
+/** The length of the UTF-8 sequence at `offset`, or 0 if it is invalid. */
 function lengthAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] ?? 0;
   if (first < 0x80) return 1;
@@ -100,7 +101,7 @@ function lengthAt(bytes: Uint8Array, at: number): number {
     if (byte < 0x80 || byte > 0xbf) return 0;
   }
   const second = bytes[at + 1] ?? 0;
-  // Too long for what it says, half a UTF-16 pair, or beyond Unicode.
+  // Reject overlong encodings, surrogates and code points above U+10FFFF.
   if ((first === 0xe0 && second < 0xa0) || (first === 0xed && second > 0x9f)) return 0;
   return (first === 0xf0 && second < 0x90) || (first === 0xf4 && second > 0x8f) ? 0 : length;
 }

@@ -1,4 +1,4 @@
-/** Records as a file for people: how it is called, of what kind it is, and what is in it. */
+/** An export's file name, media type and contents. */
 import { type ExportName, exportFileName } from '../contract/files.ts';
 import type { State } from '../domain/model.ts';
 import { exportShop } from './export.ts';
@@ -8,12 +8,12 @@ import { writeSheet } from './sheets/write.ts';
 
 export type ExportedFile = Readonly<{
   name: string;
-  /** Of its content, without its encoding, which is UTF-8. */
+  /** Media type without a charset. The encoding is always UTF-8. */
   type: string;
   parts: Iterable<string>;
 }>;
 
-/** @param state which has to stay as it is until the last part is taken */
+/** @param state must not change until the last part has been read */
 export function exportFile(what: ExportName | 'activity', state: State): ExportedFile {
   const name = exportFileName(what);
   if (what === 'everything') return { name, type: 'application/json', parts: exportShop(state) };

@@ -7,14 +7,14 @@ import { shopOf, shops } from './testing/shops.ts';
 
 const whole = (shop: Tables) => JSON.parse([...exportShop(shop)].join('')) as Record<string, unknown>;
 
-it('an empty shop is told as one', () => {
+it("exports an empty shop", () => {
   expect(whole(new Tables())).toEqual({
     ...{ format: 'printraft-export', version: 1 },
     ...{ filaments: [], spools: [], printers: [], jobs: [], prints: [], activity: [] },
   });
 });
 
-it('every record is in it, whole', () => {
+it("includes every record in full", () => {
   fc.assert(
     fc.property(shops, (shop) => {
       const { filaments, spools, printers, jobs, prints, activity } = whole(shop);
@@ -29,7 +29,7 @@ it('every record is in it, whole', () => {
   );
 });
 
-it('what is archived comes too, once and as it was edited last, in pieces of limited size', () => {
+it("includes the latest version of each archived record once, in bounded chunks", () => {
   const shop = shopOf([
     { type: 'printer.create', id: 'P', maker: 'a', model: 'b' },
     {

@@ -1,17 +1,17 @@
-/** Everything that a shop keeps as one JSON text, for people who leave, look or keep a copy in another place. */
+/** Exports the whole shop as JSON, for migration, inspection or backup. */
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import type { State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
 import { filed } from './filed.ts';
 
-/** Roughly how many characters a piece has. */
+/** Approximate chunk length in characters. */
 const PIECE = 32_768;
 
 /**
- * The pieces of a text `{format, version, filaments, spools, printers, jobs, prints, activity}`, one record a line:
- * nothing big is built at once, and other work can have a turn in between. `withoutHistory` goes by that order and those lines.
- * @param state which has to stay as it is until the last piece is taken: a copy, if it is one that changes
+ * Streams `{format, version, filaments, spools, printers, jobs, prints, activity}` in chunks, one record per
+ * line. `withoutHistory` depends on this order and layout.
+ * @param state must not change until the last chunk has been read; pass a read snapshot of a live state
  */
 export function* exportShop(state: State): Generator<string, undefined> {
   let piece = `{"format":${JSON.stringify(EXPORT_FORMAT)},"version":${EXPORT_VERSION}`;
@@ -30,7 +30,7 @@ export function* exportShop(state: State): Generator<string, undefined> {
   yield `${piece}}\n`;
 }
 
-/** Counters and demands are left out: they can be told from the rest. */
+/** Counters and demands are omitted because they can be derived. */
 function* parts(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
   for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
   yield ['activity', filed(state.archive.activity)];

@@ -1,4 +1,4 @@
-/** Whatever somebody may hold for a file of records: it is taken rightly, or refused with its place and the reason. */
+/** Any file is either imported correctly or rejected with a position and a reason. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -20,17 +20,17 @@ const utf16 = (text: string) =>
   );
 const plan = (kind: FileKind, bytes: Uint8Array) => drain(fileSteps(kind, bytes, shop()));
 
-describe('is taken rightly', () => {
+describe("accepts", () => {
   const note = (text: string) => `Material,Colour,Note\nPLA,Green,${text}\n`;
   it.each<[string, FileKind, Uint8Array, object]>([
     [
-      'a formula, as the text that it is',
+      'a formula as plain text',
       'filament',
       utf8(note("=cmd|' /C calc'!A0")),
       { note: "=cmd|' /C calc'!A0" },
     ],
     [
-      'one that a spreadsheet was kept from, as it was meant',
+      'an escaped formula, which it unescapes',
       'filament',
       utf8(note("'=1+1")),
       { note: '=1+1' },
@@ -42,7 +42,7 @@ describe('is taken rightly', () => {
       { material: 'PLA', note: 'grün' },
     ],
     ['UTF-16', 'filament', utf16(note('grün')), { note: 'grün' }],
-    ["Windows' letters", 'filament', latin(note('gr\u00fcn \u0096 30')), { note: 'grün – 30' }],
+    ["windows-1252", 'filament', latin(note('gr\u00fcn \u0096 30')), { note: 'grün – 30' }],
     [
       'semicolons with decimal commas',
       'filament',
@@ -50,23 +50,23 @@ describe('is taken rightly', () => {
       { densityMgPerCm3: 1_240 },
     ],
     ['tabs', 'filament', utf8('Material\tColour\nPLA\tx, y\n'), { colour: 'x, y' }],
-    ['Macintosh line ends', 'filament', utf8('Material,Colour\rPLA,x\r'), { colour: 'x' }],
-    ['a cell of several lines where one is kept', 'printers', utf8('Maker,Model\n"a\n",b\n'), { maker: 'a' }],
-    ['letters beyond the basic plane', 'filament', utf8(note('🧵')), { note: '🧵' }],
+    ['CR line endings', 'filament', utf8('Material,Colour\rPLA,x\r'), { colour: 'x' }],
+    ['a cell with a trailing line break', 'printers', utf8('Maker,Model\n"a\n",b\n'), { maker: 'a' }],
+    ['characters outside the BMP', 'filament', utf8(note('🧵')), { note: '🧵' }],
     [
-      'as many copies as there may be',
+      'the maximum number of copies',
       'jobs',
       utf8('File,Weight,Spool,Copies\nc,0.01,S1,10000\n'),
       { copies: 10_000 },
     ],
     [
-      'the last day that may be',
+      'the latest allowed date',
       'jobs',
       utf8('File,Weight,Spool,Due\nc,1,S1,2199-12-31\n'),
       { dueAt: 7_258_032_000_000 },
     ],
     [
-      'names that are traps to programs',
+      'Object.prototype property names',
       'filament',
       utf8('Material,Colour,__proto__\nPLA,constructor,x\n'),
       { colour: 'constructor' },
@@ -77,19 +77,19 @@ describe('is taken rightly', () => {
   });
 });
 
-describe('is refused with its place and the reason', () => {
+describe("rejects, with a position and reason,", () => {
   const cell = (header: string, text: string) => utf8(`Material,Colour,${header}\nPLA,Green,${text}\n`);
   const at = (line: number, character: number, column: string | null) => ({ line, character, column });
   it.each<[string, FileKind, Uint8Array, object, RegExp]>([
     [
-      'letters of two encodings',
+      'mixed encodings',
       'filament',
       Uint8Array.of(...utf8('Material,Colour\nPLA,ü'), 0xfc),
       at(2, 6, '6'),
       /encoding changes here/,
     ],
     [
-      'UTF-16 that is cut off',
+      'truncated UTF-16',
       'filament',
       utf16('ID\nx').slice(0, -1),
       at(2, 1, '1'),
@@ -98,14 +98,14 @@ describe('is refused with its place and the reason', () => {
     ['a NUL', 'filament', cell('Note', 'a\0b'), at(2, 12, '12'), /NUL/],
     ['a control character', 'filament', cell('Note', 'a\u0007b'), at(2, 11, 'Note'), /control characters/],
     [
-      'letters that turn a line around',
+      'a bidirectional override',
       'filament',
       cell('Note', 'a\u202eb'),
       at(2, 11, 'Note'),
       /control characters/,
     ],
     [
-      'a quote that is never closed',
+      'an unclosed quote',
       'filament',
       cell('Note', '"a'),
       at(2, 11, '11'),
@@ -119,7 +119,7 @@ describe('is refused with its place and the reason', () => {
       /quote in an unquoted cell/,
     ],
     [
-      'a cell of a megabyte',
+      'a 1 MB cell',
       'filament',
       cell('Note', 'x'.repeat(1_000_000)),
       at(2, 11, '11'),
@@ -127,14 +127,14 @@ describe('is refused with its place and the reason', () => {
     ],
     ['a long cell', 'filament', cell('Note', 'x'.repeat(20_000)), at(2, 11, 'Note'), /limit is 16384/],
     [
-      'a header of a megabyte',
+      'a 1 MB header',
       'filament',
       utf8(`${'x'.repeat(1_000_000)}\n`),
       at(1, 1, '1'),
       /exceeds the limit of 65536/,
     ],
     [
-      'a header twice',
+      'a duplicate header',
       'filament',
       utf8('Material,Colour,Note,note\n'),
       at(1, 22, 'note'),
@@ -148,35 +148,35 @@ describe('is refused with its place and the reason', () => {
       /duplicate column/,
     ],
     [
-      'a cell too many',
+      'an extra cell',
       'filament',
       utf8('Material,Colour\nPLA,x,y\n'),
       at(2, 7, null),
       /3 cells, but the header has 2/,
     ],
     [
-      'a colour that is none',
+      'an invalid colour',
       'filament',
       cell('Hex', '#GGG'),
       at(2, 11, 'Hex'),
       /must be a colour like #1a2b3c/,
     ],
     [
-      'a density of nothing',
+      'a density of zero',
       'filament',
       cell('Density', '0'),
       at(2, 11, 'Density (g/cm³)'),
       /at least 100 mg/,
     ],
     [
-      'a number that can be read in two ways',
+      'an ambiguous number',
       'filament',
       cell('Price', '"1,234"'),
       at(2, 11, 'Price'),
       /ambiguous/,
     ],
     ['a number with an exponent', 'filament', cell('Price', '1e9'), at(2, 11, 'Price'), /is not a number/],
-    ['a number beyond all', 'filament', cell('Price', '9'.repeat(400)), at(2, 11, 'Price'), /too large/],
+    ['a huge number', 'filament', cell('Price', '9'.repeat(400)), at(2, 11, 'Price'), /too large/],
     [
       'the year 9999',
       'jobs',
@@ -192,14 +192,14 @@ describe('is refused with its place and the reason', () => {
       /at most 10000/,
     ],
     [
-      'a cell behind one of several lines',
+      'an invalid cell after a multi-line cell',
       'filament',
       utf8('Material,Colour,Shelf,Hex\nPLA,x,"a\nb",red\n'),
       at(3, 4, 'Hex'),
       /must be a colour/,
     ],
     [
-      'an id that is reserved',
+      'a reserved id',
       'filament',
       utf8('ID,Material,Colour\n__proto__,PLA,x\n'),
       at(2, 1, 'ID'),
@@ -213,22 +213,22 @@ describe('is refused with its place and the reason', () => {
   });
 });
 
-describe('a file that is too much for once', () => {
+describe("import size limits", () => {
   const only = (errors: readonly FileNote[]) => (errors.length === 1 ? errors[0]?.message : errors);
 
-  it('says into which parts to split it, by changes', () => {
+  it("suggests a split size if there are too many changes", () => {
     const rows = Array.from({ length: MAX_BATCH + 1 }, (_, n) => `P${n},a,b,yes`).join('\n');
     expect(only(plan('printers', utf8(`ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`)).errors)).toMatch(
       /\(1000 changes\)\. Split it into parts of 1000 rows, each with the header row/,
     );
-    // Each of these is made, and put into maintenance.
+    // Each row needs two commands: create, and start maintenance.
     const twice = rows.split('\n').slice(0, 600).join('\n');
     expect(only(plan('printers', utf8(`ID,Maker,Model,Maintenance\n${twice}\n`)).errors)).toMatch(
       /parts of 500 rows/,
     );
   });
 
-  it('says so by bytes', () => {
+  it("suggests a split size if there are too many bytes", () => {
     const rows = Array.from({ length: 900 }, (_, n) => `PLA,C${n},${'ü'.repeat(500)}`).join('\n');
     const said = only(plan('filament', utf8(`Material,Colour,Note\n${rows}\n`)).errors);
     expect(said).toMatch(/exceeds the limit for one import \(600 KB of changes\)\. Split it/);
@@ -240,7 +240,7 @@ describe('a file that is too much for once', () => {
     expect(batchBytes(commands)).toBeGreaterThan(MAX_CHANGE_BYTES * 0.8);
   });
 
-  it.each([0, 1, 50, 51, 1_000])('measures %i commands in steps, to the byte', (count) => {
+  it.each([0, 1, 50, 51, 1_000])("measures %i commands incrementally and exactly", (count) => {
     const rows = Array.from({ length: count }, (_, n) => `PLA,Grün ${n}\n`);
     const { commands } = plan('filament', utf8(`Material,Colour\n${rows.join('')}`));
     expect(commands).toHaveLength(count);
@@ -248,14 +248,14 @@ describe('a file that is too much for once', () => {
     expect([...batchBytesSteps(commands)].length).toBeGreaterThanOrEqual(count / 50 - 1);
   });
 
-  it('says so by rows, most of which may say nothing new', () => {
+  it("suggests removing unchanged rows if there are too many rows", () => {
     const rows = 'PLA,Red,1\n'.repeat(MAX_ROWS + 1);
     expect(only(plan('spools', utf8(`Material,Colour,Total\n${rows}`)).errors)).toMatch(
       /Remove unchanged rows/,
     );
   });
 
-  it('says so of JSON, by its records and by its bytes', () => {
+  it("limits JSON by record count and by size", () => {
     const filaments = Array.from({ length: MAX_BATCH + 1 }, (_, id) => ({
       id,
       name: `C${id}`,
@@ -273,7 +273,7 @@ describe('a file that is too much for once', () => {
     });
   });
 
-  it('is none where equal spools come in one change', () => {
+  it("merges identical spools to stay within the command limit", () => {
     const { errors, commands, creates } = plan(
       'spools',
       utf8(`Filament,Total\n${'F1,1000\n'.repeat(1_700)}`),
@@ -284,7 +284,7 @@ describe('a file that is too much for once', () => {
   });
 });
 
-describe('a file that is made to hurt', () => {
+describe("a malicious file", () => {
   const said = (kind: FileKind, text: string) => {
     const began = process.cpuUsage();
     const { errors, commands } = plan(kind, utf8(text));
@@ -293,7 +293,7 @@ describe('a file that is made to hurt', () => {
     return { errors, seconds: user / 1e6 };
   };
 
-  it('is given up where so much is wrong that nobody would read it', () => {
+  it("is abandoned after too many errors", () => {
     const rows = said('printers', `ID\n${'a\n'.repeat(400_000)}`);
     expect(rows.errors.length).toBeLessThan(MAX_WRONG + 10);
     expect(rows.errors.map(({ message }) => message)).toContainEqual(
@@ -304,9 +304,9 @@ describe('a file that is made to hurt', () => {
   });
 
   it.each([
-    ['a number of many digits', 'spools', `Filament,Total\nF1,0.${'0'.repeat(16_000)}1\n`, /is too large/],
+    ['a very long number', 'spools', `Filament,Total\nF1,0.${'0'.repeat(16_000)}1\n`, /is too large/],
     [
-      'a cell of millions',
+      'a 4 MB cell',
       'printers',
       `ID,Maker,Model,Tags\nP1,a,b,${'x'.repeat(4_000_000)}\n`,
       /exceeds the limit of 65536/,
@@ -324,37 +324,37 @@ describe('a file that is made to hurt', () => {
       `ID,${Array.from({ length: 5_000 }, (_, n) => `c${n}`).join()}\n1,2\n`,
       /5001 columns; the limit is 200/,
     ],
-  ] as const)('is refused with %s, at its place and in no time', (_what, kind, text, words) => {
+  ] as const)("is rejected quickly, with a position, if it has %s", (_what, kind, text, words) => {
     const { errors, seconds } = said(kind, text);
     expect(errors.map(({ message }) => message)).toEqual([expect.stringMatching(words)]);
     expect(errors[0]).toMatchObject({ line: kind === 'printers' && /columns/.test(words.source) ? 1 : 2 });
-    // Quadratic, each of them took many seconds.
+    // A quadratic implementation takes many seconds on each of these.
     expect(seconds).toBeLessThan(3);
   });
 
   it.each([
-    ['objects in one another', `${'{"a":'.repeat(40)}1${'}'.repeat(40)}`],
-    ['filaments in one another', `${'{"filament":'.repeat(40)}1${'}'.repeat(40)}`],
-    ['a name of very many parts', JSON.stringify({ ['filament.'.repeat(20_000)]: 1 })],
-    ['a text that has parts', JSON.stringify({ filament: 'x'.repeat(1_000_000), 'filament.id': 1 })],
-  ])('is refused in no time where a record of Spoolman has %s', (_what, record) => {
+    ['deeply nested objects', `${'{"a":'.repeat(40)}1${'}'.repeat(40)}`],
+    ['deeply nested filaments', `${'{"filament":'.repeat(40)}1${'}'.repeat(40)}`],
+    ['a key with thousands of segments', JSON.stringify({ ['filament.'.repeat(20_000)]: 1 })],
+    ['a dotted key that points into a string', JSON.stringify({ filament: 'x'.repeat(1_000_000), 'filament.id': 1 })],
+  ])("is rejected quickly if a Spoolman record has %s", (_what, record) => {
     const { errors, seconds } = said('spoolman', `[${record}]`);
     expect(errors[0]?.path).toMatch(/^\[0\]/);
     expect(seconds).toBeLessThan(3);
   });
 
-  it('is told where it is wrong in few words, however long its names are', () => {
+  it("has long keys truncated in error paths", () => {
     const { errors } = said('original', JSON.stringify({ jobs: { ['k'.repeat(1_000_000)]: {} } }));
     expect(errors[0]?.path).toMatch(/^jobs.{60,100}$/);
   });
 
-  it('is not parsed where it is JSON of very many values', () => {
+  it("is not parsed if it is JSON with too many values", () => {
     const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
     expect(plan('spoolman', bytes).errors).toMatchObject([{ why: { code: 'tooManyValues' } }]);
     expect(drain(kindSteps(bytes))).toMatchObject({ kind: null, why: { code: 'tooManyValues' } });
   });
 
-  it('lets others have their turn between blank lines', () => {
+  it("cannot block the event loop with blank lines", () => {
     const lines = 50_000;
     const steps = fileSteps('printers', utf8(`ID,Maker,Model\n${'\n'.repeat(lines)}`), shop());
     let turns = 0;
@@ -362,13 +362,13 @@ describe('a file that is made to hurt', () => {
     expect(turns).toBeGreaterThanOrEqual(lines);
   });
 
-  it('makes no more spools at once than a shop can take', () => {
+  it("cannot exceed the spool limit of a batch", () => {
     const { errors } = plan('spools', utf8(`Filament,Total\n${'F1,1000\n'.repeat(MAX_MADE + 1)}`));
     expect(errors[0]?.message).toMatch(/\(2000 spools\)\. Split it into parts of 2000 rows/);
   });
 });
 
-it('whatever the bytes are, they are taken or refused in words, and never both', () => {
+it("arbitrary bytes produce commands or error messages, never both", () => {
   const tokens = fc.constantFrom(
     ...[
       'ID',

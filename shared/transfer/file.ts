@@ -1,7 +1,6 @@
 /**
- * A dry run of bringing in a file of whichever kind, within what can be done at once: all changes of a file become one
- * entry of the shop's log, so that all of them are made or none. What is too much is refused before much is done
- * about it. Rows that say nothing new are no changes.
+ * Plans the import of a file in any supported format. All its changes become one log entry, so the import is
+ * atomic. Files that would not fit are rejected early. Unchanged rows do not count as changes.
  */
 import { isExport, withoutHistory } from '../contract/everything.ts';
 import { type FileFlaws, type Said, said } from '../contract/file-flaws.ts';
@@ -27,36 +26,36 @@ import { seedSteps } from './seed.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
 
-/** Rows that are looked at, most of which may say nothing new. */
+/** Maximum number of rows read, including unchanged ones. */
 export const MAX_ROWS = 20_000;
-/** JSON is parsed in one go, which no other work can have a turn in. */
+/** `JSON.parse` cannot yield, so its input is limited. */
 export const MAX_JSON_BYTES = 6 * 1024 * 1024;
 const MOST = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
 
 export type FilePlan = Readonly<{
-  /** `generated`: the record gets an id by itself, perhaps another one than in the dry run. */
+  /** `generated`: the id is assigned automatically and may differ from the dry run's. */
   creates: readonly (FileRow & Readonly<{ generated?: boolean }>)[];
   changes: readonly FileRow[];
   same: readonly FileRow[];
   errors: readonly FileNote[];
-  /** What comes over otherwise than it was. */
+  /** Data that is altered or skipped on import. */
   warnings: readonly FileNote[];
-  /** Headers that no column answers to. */
+  /** Unrecognised column headers. */
   ignored: readonly string[];
-  /** None where anything is wrong. */
+  /** Empty if there are errors. */
   commands: readonly SingleCommand[];
 }> &
   Remainder;
 
-/** A plan of which nothing came but what is wrong. */
+/** A plan that contains only errors. */
 export const noPlan = (errors: readonly FileNote[]): FilePlan => ({
   ...{ creates: [], changes: [], same: [], warnings: [], ignored: [], commands: [] },
   errors,
 });
 
 /**
- * What bringing in a file of that kind comes to, step by step: between any two of them other work can have a turn.
- * @param state which has to stay as it is until the last step
+ * Plans an import incrementally, yielding so that other work can run.
+ * @param state must not change until the generator finishes
  */
 export function* fileSteps(kind: FileKind, bytes: Uint8Array, state: State): Generator<undefined, FilePlan> {
   const shrinks = kind === 'everything' && isExport(bytes);
@@ -98,7 +97,7 @@ function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: Sta
   return yield* SOURCES[kind](json, state, { most: MOST });
 }
 
-/** What a file is of which nobody said it, or why it is nothing that can be brought in. */
+/** Detects a file's format, or explains why it cannot be imported. */
 export function* kindSteps(bytes: Uint8Array): Generator<undefined, Recognised> {
   if (isExport(bytes)) return { kind: 'everything', sure: true };
   const why = notText(bytes);
@@ -118,7 +117,10 @@ export function* kindSteps(bytes: Uint8Array): Generator<undefined, Recognised> 
 
 const TOO_LONG = said('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
 
-/** What to do about it: a number of rows that fits surely, and says it roundly. @param most at once */
+/**
+ * Suggests splitting the file into a round number of rows that fits.
+ * @param limit the limit that was exceeded
+ */
 function tooMany(
   what: 'rows' | 'records',
   fitting: number,
@@ -131,14 +133,13 @@ function tooMany(
 }
 
 const encoder = new TextEncoder();
-/** So many commands are measured in one step. */
 const AT_ONCE = 50;
 
-/** How many bytes commands have as one change. */
+/** The serialised size of the commands as one batch. */
 export const batchBytes = (commands: readonly SingleCommand[]): number =>
   encoder.encode(JSON.stringify(lean({ type: 'batch', commands }))).length;
 
-/** `batchBytes` in steps. */
+/** An incremental `batchBytes`. */
 export function* batchBytesSteps(commands: readonly SingleCommand[]): Generator<undefined, number> {
   const around = batchBytes([]);
   let bytes = batchBytes(commands.slice(0, AT_ONCE));

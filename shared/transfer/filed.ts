@@ -1,7 +1,7 @@
 import type { Archive } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
 
-/** Each record of an archive once, as it came in last, in the order in which they came in first. */
+/** Yields the latest version of each archived record, in order of first appearance. */
 export function* filed<E extends Readonly<{ id: Id }>>(archive: Archive<E>): Generator<E> {
   const told = new Set<Id>();
   for (let at = 0; at < archive.length; at++) {

@@ -1,4 +1,4 @@
-/** Planning a file takes as long as the file is, in steps that are short. */
+/** Import planning must take linear time and yield often. */
 import { expect, it, vi } from 'vitest';
 import type { SheetName } from '../contract/files.ts';
 import { Tables } from '../domain/tables.ts';
@@ -58,7 +58,7 @@ const files = Object.entries(FILES);
 /** Half the election timeout: a longer step could cost the workstation its leadership. */
 const MAX_STEP_MS = 250;
 
-/** Look-ups in tables and indexes: whatever looks at everything for each row does it by these. */
+/** Counts Map lookups, which any per-row scan of a table or index would multiply. */
 function lookUps(plan: () => void): number {
   const [get, has] = [vi.spyOn(Map.prototype, 'get'), vi.spyOn(Map.prototype, 'has')];
   plan();
@@ -68,13 +68,13 @@ function lookUps(plan: () => void): number {
   return count;
 }
 
-it.each(files)('%s: eight times as many take eight times as much', (_name, steps) => {
+it.each(files)("%s: lookups grow linearly with the row count", (_name, steps) => {
   const of = (count: number) => lookUps(() => expect(drain(steps(count)).errors).toEqual([]));
   const few = of(100);
   expect(of(800) / few).toBeLessThan(8.5);
 });
 
-/** How long each of a file's steps takes, ms. */
+/** The duration of each step in ms. */
 function timesOf(steps: Generator): readonly number[] {
   const times: number[] = [];
   for (;;) {
@@ -85,19 +85,19 @@ function timesOf(steps: Generator): readonly number[] {
   }
 }
 
-/** What else this machine does comes at another step each time; what a step does itself takes long every time. */
+/** Uses each step's best of three runs, to filter out noise from other processes. */
 function longestStep(steps: () => Generator): number {
   const [first = [], ...others] = numbers(3).map(() => timesOf(steps()));
   return Math.max(...first.map((time, at) => Math.min(time, ...others.map((times) => times[at] ?? 0))));
 }
 
 it.each(files)(
-  '%s: no step holds anybody up',
+  "%s: no step blocks the event loop",
   (_name, steps) => expect(longestStep(() => steps(2_500))).toBeLessThan(MAX_STEP_MS),
   60_000,
 );
 
-it('nor does one with as many and as long names of columns as there can be', () => {
+it("the largest possible header does not block the event loop", () => {
   const header = numbers(198).map((n) => `${'a '.repeat(150)}${n}`);
   expect(longestStep(() => table('printers', `Maker,Model,${header.join()}\na,b\n`))).toBeLessThan(
     MAX_STEP_MS,

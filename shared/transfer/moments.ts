@@ -1,16 +1,16 @@
-/** Times as text: ISO 8601, in UTC. Never the local zone of whoever reads a file. */
+/** ISO 8601 timestamps in UTC. The local time zone is never used. */
 
 const pattern =
   /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?\s?(?:(Z)|([+-])(\d\d):?(\d\d))?)?$/i;
 
-/** Epoch milliseconds as `2026-01-31T09:05:00Z`; with milliseconds where it has any. */
+/** Formats epoch milliseconds as `2026-01-31T09:05:00Z`, including milliseconds only if non-zero. */
 export function momentText(at: number): string {
   return new Date(at).toISOString().replace('.000Z', 'Z');
 }
 
 /**
- * Epoch milliseconds of a date, or of a date and time; UTC where no offset is given. Parts of a millisecond are
- * dropped. Null for what is no such text, or no day of the calendar.
+ * Parses a date or date-time to epoch milliseconds, assuming UTC if it has no offset and truncating finer
+ * precision. Returns null if it is malformed or not a real date.
  */
 export function readMoment(text: string): number | null {
   const parts = pattern.exec(text.trim());

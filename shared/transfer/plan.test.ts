@@ -1,4 +1,4 @@
-/** What a file does to a shop, whatever is in it; of each sheet its own tests tell more. */
+/** Behaviour common to all CSV imports. Each sheet also has its own tests. */
 import { describe, expect, it } from 'vitest';
 import { SHEET_NAMES } from '../contract/files.ts';
 import { Tables } from '../domain/tables.ts';
@@ -9,8 +9,8 @@ import { drain } from '../domain/steps.ts';
 import { csvOf, planCsv } from './testing/bring-in.ts';
 import { commands, error, errors, shop } from './testing/small-shop.ts';
 
-describe('a file as a whole', () => {
-  it('is refused with each thing that is wrong, by line, and then does nothing', () => {
+describe("CSV import", () => {
+  it("reports every error by line and produces no commands", () => {
     const csv = 'ID,Material,Colour\nF7,PLA,Green\nF8,PLA,green\nF9,,x\n';
     expect(errors('filament', csv)).toEqual([
       error(3, 'Colour', 'filament already appears on line 2'),
@@ -19,23 +19,23 @@ describe('a file as a whole', () => {
   });
 
   it.each<[string, string, ReturnType<typeof error>]>([
-    ['an unknown header alone', 'Foo\n1\n', error(1, null, 'ID, or Material and Colour')],
-    ['a header twice', 'ID,Note,id\n', error(1, 'id', '“ID” and “id”')],
+    ['only an unknown header', 'Foo\n1\n', error(1, null, 'ID, or Material and Colour')],
+    ['a duplicate header', 'ID,Note,id\n', error(1, 'id', '“ID” and “id”')],
     ['a column under two names', 'ID,Note,Comment\n', error(1, 'Comment', '“Note” and “Comment”')],
-    ['an unknown header twice', 'ID,x,X\n', error(1, 'X', '“x” and “X”')],
+    ['a duplicate unknown header', 'ID,x,X\n', error(1, 'X', '“x” and “X”')],
     ['too many cells', 'ID,Note\nF1,a,b\n', error(2, null, '3 cells, but the header has 2')],
-    ['an id twice', 'ID,Note\nF1,a\n\nF1,b\n', error(4, 'ID', 'F1 already appears on line 2')],
-    ['nothing in it', '\n\n', error(1, null, 'the file is empty')],
-    ['an open quote', 'ID,Note\nF1,"a\n', error(2, '4', 'Missing closing quote')],
+    ['a duplicate id', 'ID,Note\nF1,a\n\nF1,b\n', error(4, 'ID', 'F1 already appears on line 2')],
+    ['no content', '\n\n', error(1, null, 'the file is empty')],
+    ['an unclosed quote', 'ID,Note\nF1,"a\n', error(2, '4', 'Missing closing quote')],
     ['a NUL', 'ID,Note\nF1,\0\n', error(2, '4', 'NUL')],
-  ])('is refused with %s', (_name, csv, expected) => expect(errors('filament', csv)).toEqual([expected]));
+  ])("rejects a file with %s", (_name, csv, expected) => expect(errors('filament', csv)).toEqual([expected]));
 
-  it('of nothing but a header does nothing; blank rows and cells that a row lacks say nothing', () => {
+  it("treats a header-only file, blank rows and missing cells as no change", () => {
     expect(commands('filament', 'ID,Note')).toEqual([]);
     expect(planCsv('filament', 'ID,Note,Price\n,,\nF1\n', shop()).same).toEqual([{ line: 3, id: 'F1' }]);
   });
 
-  it('can be planned in steps, without touching the shop', () => {
+  it("plans incrementally without modifying the shop", () => {
     const here = shop();
     const before = csvOf('filament', here) + String(here.archive.activity.length);
     const rows = Array.from({ length: 1_000 }, (_, i) => `PLA,C${i}\n`).join('');
@@ -46,7 +46,7 @@ describe('a file as a whole', () => {
   });
 });
 
-it('an empty shop writes headers only, and takes them back', () => {
+it("an empty shop exports only headers, which import cleanly", () => {
   for (const name of SHEET_NAMES) {
     const csv = csvOf(name, new Tables());
     expect(csv.split('\r\n')).toHaveLength(2);

@@ -1,11 +1,10 @@
 /**
- * A dry run of bringing a CSV file into a shop: what it would make, what it would change, and what is wrong with it.
- * All or nothing: with any error there are no commands.
+ * Plans a CSV import: the records to create or change, and any errors. If there is an error, there are no
+ * commands.
  *
- * A row whose id is known is edited until it is like the row; a row with another id, or with none, is a new record.
- * A column that a file does not have, and an empty cell where a value cannot be empty, leave things as they are.
- * Jobs that are over and not known here are left out (`sheets/jobs.ts`). A cell is never more than text or a number here:
- * `=cmd|' /C calc'!A0` is a note like any other.
+ * A row with a known id updates that record; any other row creates one. Missing columns, and empty cells of
+ * required fields, leave values unchanged. Unknown finished jobs are skipped (`sheets/jobs.ts`). Cells are
+ * never evaluated: `=cmd|' /C calc'!A0` is an ordinary note.
  */
 import type { State } from '../domain/model.ts';
 import type { CsvFault, CsvRow } from './csv.ts';
@@ -16,13 +15,13 @@ import type { Sheet } from './sheets/sheet.ts';
 
 export type { CreatedRow, ImportPlan, PlannedRow } from './planning.ts';
 
-/** `most`: how many commands and rows may come of a file; of more nothing is told but that they are too many. */
+/** `most` limits the commands and rows of a file. Beyond it, the plan reports only the overflow. */
 export type PlanOptions = Readonly<{ most?: Readonly<{ commands: number; rows: number }> }>;
 const ANY = { commands: Infinity, rows: Infinity } as const;
 
 /**
- * The whole dry run, step by step: between any two of them other work can have a turn.
- * @param rows as `parseCsv` gives them
+ * Plans the import incrementally, yielding so that other work can run.
+ * @param rows from `parseCsv`
  */
 export function* planSteps(
   sheet: Sheet,

@@ -1,4 +1,4 @@
-/** A dry run in the middle: rows are planned and tried one after the other, and what is wrong is noted by its line. */
+/** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type Said, said } from '../contract/file-flaws.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
@@ -8,42 +8,42 @@ import { refusedField } from './sheets/refused.ts';
 import type { Ask, RowPlan, Sheet } from './sheets/sheet.ts';
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
-/** `generated`: the record is to get an id by itself; this is the one that it got in the dry run. */
+/** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
 export type CreatedRow = PlannedRow & Readonly<{ generated: boolean }>;
 export type ImportPlan = Readonly<{
   creates: readonly CreatedRow[];
   changes: readonly PlannedRow[];
-  /** Rows that say what is so already. */
+  /** Rows that change nothing. */
   same: readonly PlannedRow[];
-  /** In the order in which they are to be sent, until one is refused; none if anything is wrong. */
+  /** In execution order. Empty if there are errors. */
   commands: readonly SingleCommand[];
   errors: readonly LineError[];
-  /** Rows that are left out, and why. */
+  /** Skipped or adjusted rows, with the reason. */
   warnings: readonly LineError[];
-  /** Headers that no column answers to. */
+  /** Unrecognised column headers. */
   ignored: readonly string[];
-  /** It is more than may be done at once: after so many rows it was given up, and nothing else is told. */
+  /** If the file exceeds the limits, the number of rows that fitted. The other fields are then empty. */
   overflow: number | null;
 }>;
 
 export class Planning {
   readonly errors: LineError[];
   readonly #warnings: LineError[] = [];
-  /** Of the records that the file makes. */
+  /** The line on which each new record is defined. */
   readonly #lines = new Map<Id, number>();
   readonly #sheet: Sheet;
   readonly #rehearsal: Rehearsal;
   readonly #done = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
   readonly #last: Readonly<{ row: Row; ask: Ask }>[] = [];
 
-  /** @param errors that were found before */
+  /** @param errors errors found while reading the rows */
   constructor(sheet: Sheet, rehearsal: Rehearsal, errors: readonly LineError[]) {
     this.#sheet = sheet;
     this.#rehearsal = rehearsal;
     this.errors = [...errors];
   }
 
-  /** Commands so far, those that come last among them. */
+  /** Number of commands so far, including deferred ones. */
   get size(): number {
     return this.#rehearsal.commands.length + this.#last.length;
   }
@@ -73,7 +73,7 @@ export class Planning {
     this.#done[nothing ? 'same' : 'changes'].push({ line, id });
   }
 
-  /** The id of the record that a row is about, made if there is none; null where that is refused. */
+  /** Returns the id of the row's record, creating it if needed. Returns null if that is refused. */
   #make(row: Row, { create, before = [], after, last }: RowPlan): Id | null {
     if (create === null) return String(row.given['id']);
     if (!this.#all(row, before)) return null;
@@ -104,13 +104,13 @@ export class Planning {
       this.#wrong(row, this.#fieldOf(trouble), this.#inFile(trouble) ?? trouble.said);
   }
 
-  /** What equals a record that is only in the file so far is told by its line: nobody has heard of its id. */
+  /** Reports a duplicate within the file by line, since the user has never seen its generated id. */
   #inFile({ refusal }: Trouble): Said | null {
     const line = refusal?.code === 'duplicateProduct' ? this.#lines.get(refusal.params.id) : undefined;
     return line === undefined ? null : said('sameFilament', { line });
   }
 
-  /** Which cell a trouble is about: the innermost named one that the sheet has. */
+  /** The field to blame for an error: the innermost one that has a column in the sheet. */
   #fieldOf({ path, refusal }: Trouble): string | null {
     const has = (name: string | null) => this.#sheet.columns.some(({ field }) => field === name);
     const named = refusal === null ? path.findLast(has) : refusedField(refusal);
@@ -129,7 +129,7 @@ export class Planning {
   }
 }
 
-/** What is wrong with a row, at the cell of that field where it has one. */
+/** Builds an error located at the field's cell, or at the row if it has none. */
 export function rowError(sheet: Sheet, row: Row, field: string | null, why: Said): LineError {
   const header = sheet.columns.find((one) => one.field === field)?.header ?? null;
   const { line, column } = row.place(header === null ? null : field);

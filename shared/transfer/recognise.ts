@@ -1,4 +1,4 @@
-/** What a file is of which nobody said it, by what stands in it. Its name says nothing: all of these are called anything. */
+/** Detects a file's format from its contents. File names are unreliable and ignored. */
 import { EXPORT_FORMAT } from '../contract/everything.ts';
 import { type Said, said } from '../contract/file-flaws.ts';
 import { type FileKind, SHEET_NAMES } from '../contract/files.ts';
@@ -6,23 +6,23 @@ import { parseCsv } from './csv.ts';
 import { SHEETS } from './sheets/index.ts';
 import { knows, MAX_COLUMNS } from './sheets/read.ts';
 
-/** `sure`: whether it can hardly be anything else. Else what is said is why it is nothing that can be brought in. */
+/** The format, with `sure` set if it is unambiguous, or the reason why the file cannot be imported. */
 export type Recognised =
   Readonly<{ kind: FileKind; sure: boolean }> | (Readonly<{ kind: null }> & Required<Said>);
 
 const nothing = (why: Required<Said>): Recognised => ({ kind: null, ...why });
 
-/** @returns why bytes are no text of any kind, where that is plain; null where they may be one */
+/** @returns a message if the file is empty or clearly binary, otherwise null */
 export function notText(bytes: Uint8Array): Required<Said> | null {
   if (bytes.length === 0) return said('empty');
   const begins = (...start: number[]) => start.every((byte, at) => bytes[at] === byte);
-  // A ZIP, which is what workbooks are, and the older kind of workbook.
+  // The ZIP (.xlsx, .ods) and OLE (.xls) signatures.
   if (begins(0x50, 0x4b, 3, 4) || begins(0xd0, 0xcf, 0x11, 0xe0)) return said('workbook');
   const isUtf16 = begins(0xff, 0xfe) || begins(0xfe, 0xff);
   return !isUtf16 && bytes.subarray(0, 4_096).includes(0) ? said('notText') : null;
 }
 
-/** @param text of the whole file */
+/** @param text the whole file */
 export function recognise(text: string): Recognised {
   const start = text.trimStart().slice(0, 1);
   if (start === '') return nothing(said('empty'));
@@ -45,7 +45,7 @@ function ofJson(text: string): Recognised {
   if (fields['format'] === EXPORT_FORMAT) return { kind: 'everything', sure: true };
   if (has('spools', 'vendors')) return { kind: 'spoolman', sure: true };
   if (has('printers', 'jobs', 'print_jobs')) return { kind: 'original', sure: true };
-  // Both have filaments. The original's hold grams and a colour by name.
+  // Both formats have filaments, but only legacy ones have a `type`.
   if (has('filaments')) {
     const [first]: unknown[] = isFields(fields['filaments']) ? Object.values(fields['filaments']) : [];
     return { kind: isFields(first) && 'type' in first ? 'original' : 'spoolman', sure: false };
@@ -64,7 +64,7 @@ function ofTable(text: string): Recognised {
   return { kind: best.kind, sure };
 }
 
-/** Blank lines that may stand in front of a table. */
+/** Maximum number of blank lines before the header. */
 const MOST_BLANK = 100;
 
 function* firstRow(text: string): Generator<string> {

@@ -1,7 +1,6 @@
 /**
- * Commands tried on top of the shop, one after the other, before any of them is sent: so that a file that would be
- * refused half way through is not begun. What is tried is known to go through only as long as nobody else changes the
- * shop; whoever sends the commands stops at the first that is refused all the same.
+ * Runs commands against an overlay of the shop before any are sent, to find refusals in advance. The result
+ * holds only until the shop changes, so the real run can still be refused.
  */
 import type { Refusal } from '../domain/answers.ts';
 import { apply } from '../domain/apply.ts';
@@ -15,28 +14,31 @@ import { type Said, said } from '../contract/file-flaws.ts';
 import { issueWords } from './sheets/edited.ts';
 import type { Ask } from './sheets/sheet.ts';
 
-/** `path`: the field that the schema did not like; none where a rule refused. */
+/** `path` names the field that failed validation. It is empty for a refusal. */
 export type Trouble = Readonly<{ path: readonly string[]; said: Said; refusal: Refusal | null }>;
 export type Tried = Readonly<{ ok: true; id: Id }> | Readonly<{ ok: false; troubles: readonly Trouble[] }>;
 
 export class Rehearsal {
-  /** As it would be. */
+  /** The shop as it would be after the commands. */
   readonly shop: Layer;
   readonly #commands: SingleCommand[] = [];
 
-  /** By the newest rules, whichever the shop follows. @param state which is left as it is, and has to stay so */
+  /**
+   * Always uses the newest rules version.
+   * @param state is not modified, and must not change during the dry run
+   */
   constructor(state: State) {
     this.shop = new Layer(state);
   }
 
-  /** What went through so far, as it is to be sent. */
+  /** The accepted commands, ready to send. */
   get commands(): readonly SingleCommand[] {
     return this.#commands;
   }
 
   /**
-   * Checks a command and carries it out on top of the shop.
-   * @param fixed the command is kept with the id that a new record got here: where later ones name it
+   * Validates a command and applies it to the overlay.
+   * @param pinId stores the generated id in the command, so that later commands can refer to it
    */
   try(ask: Ask, fixed = false): Tried {
     const given = Object.entries(ask).filter(([, value]) => value !== undefined);
@@ -50,21 +52,21 @@ export class Rehearsal {
       return { ok: false, troubles };
     }
     const index = this.#commands.length + 1;
-    // No clock is asked: when something was made is told by those who send it.
+    // Timestamps are assigned in the real run.
     const meta = { at: 0, index, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
     const { answer, changes, filings } = apply(this.shop, parsed.data, meta);
     if (!answer.ok) {
       const { refusal } = answer;
       return { ok: false, troubles: [{ path: [], said: said('refusal', { refusal }), refusal }] };
     }
-    // Nobody reads who did what in a rehearsal, and it would be much of what the garbage collector has to move meanwhile.
+    // A dry run's activity is never read, and keeping it would add considerable GC pressure.
     const kept = filings.filter(({ archive }) => archive !== 'activity');
     this.shop.commit(changes, kept);
     this.#keep(fixed ? { ...parsed.data, id: answer.id } : parsed.data);
     return { ok: true, id: answer.id };
   }
 
-  /** Equal spools that follow each other are one command: it gives them the same ids. */
+  /** Merges consecutive identical spools into one command, which generates the same ids. */
   #keep(command: SingleCommand): void {
     const last = this.#commands.at(-1);
     const more = last === undefined ? null : together(last, command);
@@ -73,7 +75,7 @@ export class Rehearsal {
   }
 }
 
-/** One command in place of two, if there is one. */
+/** Returns one command equivalent to both, or null. */
 function together(one: SingleCommand, other: SingleCommand): SingleCommand | null {
   if (one.type !== 'spool.create' || other.type !== 'spool.create') return null;
   const count = one.count + other.count;

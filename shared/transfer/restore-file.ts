@@ -1,4 +1,4 @@
-/** An export of everything, read: the records that are not over. */
+/** Parses a full export, skipping finished jobs. */
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/everything.ts';
 import { issueSaid, said } from '../contract/file-flaws.ts';
@@ -30,7 +30,7 @@ const Head = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
 const list = z.custom<readonly unknown[]>(Array.isArray);
 const Lists = z.object({ filaments: list, spools: list, printers: list, jobs: list });
 
-/** More than any record has of anything. A schema tells of each item what is wrong with it, which takes seconds for a hostile list. */
+/** Longer than any valid list field. zod reports every bad item, which takes seconds on a malicious list. */
 const MAX_ITEMS = 1_000;
 const hasLongList = (record: unknown): boolean =>
   typeof record === 'object' &&
@@ -40,8 +40,8 @@ const hasLongList = (record: unknown): boolean =>
 type Wrong = Readonly<{ errors: readonly PathNote[] }>;
 
 /**
- * In steps, one a record. Gives a shop that holds them, to be read only: what it counts of them is not kept up.
- * @param json what was parsed of the file
+ * Yields after each record. The returned shop is for reading only, as its derived fields are not maintained.
+ * @param json the parsed file
  */
 export function* readExport(json: unknown): Generator<undefined, State | Wrong> {
   const version = Head.safeParse(json).data?.version ?? null;
@@ -58,7 +58,7 @@ export function* readExport(json: unknown): Generator<undefined, State | Wrong> 
       for (const issue of error?.issues ?? [])
         errors.push({ path: pathText([table, position, ...issue.path]), ...issueSaid(issue) });
       if (errors.length >= MAX_WRONG) return { errors };
-      // Each table has its own schema; the compiler cannot see that across a union.
+      // Each table has its own schema, but TypeScript cannot correlate them across a union.
       if (entity !== undefined && !('status' in entity && isOver(entity)))
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;

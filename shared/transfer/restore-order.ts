@@ -1,19 +1,22 @@
-/** In which order the records of an export come in, and how a job that was moved by hand gets its place back. */
+/** Orders the records of an export for restoring, and puts manually moved jobs back in position. */
 import type { Job, State } from '../domain/model.ts';
 import type { Ask, Fields, Sheet } from './sheets/sheet.ts';
 
-/** `placing`: what follows its creation, in the shop as it is by then. */
+/** `placing` builds the move that follows the record's creation, from the shop's state at that point. */
 export type Turn = Readonly<{ row: Fields; placing?: (shop: State) => Ask }>;
 
-/** @param file what `readExport` gave */
+/** @param file the result of `readExport` */
 export function turnsOf({ table, rows, isFirst = () => false }: Sheet, file: State): readonly Turn[] {
   const all = [...rows(file, false)];
-  // The rows of that sheet are the jobs, in the queue's order.
+  // The jobs sheet lists jobs in queue order.
   if (table === 'jobs') return jobTurns(all as Job[]);
   return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))].map((row) => ({ row }));
 }
 
-/** A new job stands by its own due date. Those that did not come last, from the back, each in front of what followed it. */
+/**
+ * A new job sorts by its own due date. Moved jobs are therefore restored last, back to front, each placed
+ * before its successor.
+ */
 function jobTurns(queue: readonly Job[]): readonly Turn[] {
   const wasMoved = ({ dueAt, orderDueAt }: Job) => orderDueAt !== dueAt;
   const moved = queue.flatMap((row, at) => {

@@ -1,4 +1,3 @@
-/** What was exported as everything makes a shop again. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -28,7 +27,7 @@ function restore(text: string, into: Tables): FilePlan {
   return plan;
 }
 
-/** What people entered of each record that is not over, by its path. */
+/** The user-entered fields of every record except finished jobs, by path. */
 function entered(shop: Tables): ReadonlyMap<string, readonly string[]> {
   const kept = ['status', 'copies', 'done'];
   return new Map(
@@ -54,7 +53,7 @@ const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
   ...{ type: 'job.create', id, spool: on, file: `${id}.gcode`, weightMg },
 });
 
-it('every record comes as it was, or is told of; the same file again does nothing', () => {
+it("restores every record or warns about it, and is idempotent", () => {
   fc.assert(
     fc.property(any, (shop) => {
       const other = new Tables();
@@ -64,7 +63,7 @@ it('every record comes as it was, or is told of; the same file again does nothin
       const there = entered(other);
       for (const [path, fields] of entered(shop))
         if (!told.has(path)) expect(there.get(path), path).toEqual(fields);
-      // Whatever is in use comes: only a job can lack its grams, and a retired spool its product.
+      // Active stock always restores. Only a job can lack filament, and only a retired spool its product.
       for (const { id, retired } of shop.spools.values())
         if (!retired) expect(told).not.toContain(`spools.${id}`);
       expect([...told].filter((path) => /^(filaments|printers)/.test(path ?? ''))).toEqual([]);
@@ -74,7 +73,7 @@ it('every record comes as it was, or is told of; the same file again does nothin
   );
 });
 
-it('jobs wait in the order in which they did, however they were moved', () => {
+it("preserves queue order after any moves", () => {
   const ids = ['E', 'B', 'A', 'D', 'C'];
   const id = fc.constantFrom(...ids);
   const placed = fc.record({ priority: fc.nat(1), dueAt: fc.option(fc.nat(3)) });
@@ -91,7 +90,7 @@ it('jobs wait in the order in which they did, however they were moved', () => {
   );
 });
 
-it('a job whose grams were weighed away is left out alone, and comes once they are there', () => {
+it("skips only the overbooked job, and restores it once there is enough filament", () => {
   const weighed = (remainingMg: number) => ({ type: 'spool.weigh', id: 'S', remainingMg, note: '' }) as const;
   const text = exported(
     shopOf([spool('S'), spool('T'), job('big', 400_000), job('other', 1, 'T'), weighed(390_000)]),
@@ -110,8 +109,8 @@ it('a job whose grams were weighed away is left out alone, and comes once they a
 
 it.each([
   ['many records', 2_500, ''],
-  ['long ones', 900, 'ü'.repeat(500)],
-])('%s come in parts, each of which says how many are left', (_what, count, note) => {
+  ['large records', 900, 'ü'.repeat(500)],
+])("restores %s in several batches, reporting how many remain", (_what, count, note) => {
   const text = exported(shopOf(Array.from({ length: count }, (_, n) => spool(`S${n}`, note))));
   const other = new Tables();
   let parts = 0;
@@ -124,32 +123,32 @@ it.each([
   expect(parts).toBeGreaterThan(1);
 });
 
-describe('in a shop that has records', () => {
+describe("restoring into a non-empty shop", () => {
   const text = exported(shopOf([spool('S'), job('J', 1)]));
 
-  it('those that were changed since stay as they are', () => {
+  it("leaves records that have changed since untouched", () => {
     const since = shopOf([spool('S', 'newer'), job('J', 1), { type: 'job.cancel', id: 'J' }]);
     expect(restore(text, since)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
-  it('the same filament under another id keeps all of it out, and not only its spools', () => {
+  it("fails entirely if the same filament exists under another id", () => {
     const other = shopOf([{ type: 'filament.create', id: 'Sample', ...product }]);
     expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ why: { code: 'equalHere' } }] });
   });
 
-  it('another job under the same id keeps out only that one', () => {
+  it("skips only the job whose id belongs to a different job", () => {
     const other = shopOf([spool('S'), { ...job('J', 1), file: 'another.gcode' } as CommandInput]);
     expect(restore(text, other)).toMatchObject({ errors: [], leftOut: 1 });
   });
 
-  it('another one under the same id keeps all of it out', () => {
+  it("fails entirely if a spool id belongs to a different spool", () => {
     const other = shopOf([{ ...spool('S'), totalMg: 2_000_000 } as CommandInput]);
     expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ path: 'spools.S' }] });
   });
 });
 
-describe('its history', () => {
-  it('is all that is cut away', () => {
+describe("withoutHistory", () => {
+  it("removes only finished jobs, prints and activity", () => {
     fc.assert(
       fc.property(any, (shop) => {
         const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
@@ -165,12 +164,12 @@ describe('its history', () => {
     );
   });
 
-  it('is not looked for among endless lines', () => {
+  it("gives up on a file with too many job lines", () => {
     const text = exported(new Tables()).replace('"jobs":[', `$&${'\n'.repeat(100_000)}`);
     expect(drain(withoutHistory(text))).toBe(text);
   });
 
-  it('may be longer than any other JSON', () => {
+  it("lets an export exceed the JSON size limit", () => {
     const past = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
     const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${past}`);
     expect(drain(kindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
@@ -178,24 +177,24 @@ describe('its history', () => {
   });
 });
 
-describe('a file', () => {
+describe("an export file", () => {
   const text = exported(shopOf([spool('S')]));
 
-  it('that was laid out anew comes all the same', () => {
+  it("still restores after being reformatted", () => {
     expect(restore(JSON.stringify(JSON.parse(text), null, 2), new Tables()).creates).toHaveLength(2);
   });
 
   it.each([
-    ['ends too early', text.slice(0, 200), /not JSON/],
-    ['is of a later version', text.replace('"version":1', '"version":2'), /newer version of PrintRaft/],
+    ['is truncated', text.slice(0, 200), /not JSON/],
+    ['is from a newer version', text.replace('"version":1', '"version":2'), /newer version of PrintRaft/],
     [
-      'has a list without end',
+      'has an oversized list',
       text.replace('"moreHexes":[]', `"moreHexes":[${'1,'.repeat(400_000)}1]`),
       /not a full PrintRaft export/,
     ],
-    ['is another JSON', '{"spools":[]}', /not a full PrintRaft export/],
-    ['has a record of another shape', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
-  ])('that %s brings nothing, and says why', (_what, wrong, why) => {
+    ['is unrelated JSON', '{"spools":[]}', /not a full PrintRaft export/],
+    ['has a malformed record', text.replace('"totalMg":1000000', '"totalMg":"x"'), /./],
+  ])("that %s is rejected with a reason", (_what, wrong, why) => {
     const { commands, errors } = restore(wrong, new Tables());
     expect(commands).toEqual([]);
     expect(errors[0]?.message).toMatch(why);

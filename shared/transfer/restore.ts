@@ -1,7 +1,8 @@
 /**
- * An export of everything as commands: its filament, printers, spools and open jobs, each as its sheet brings it in. The file may be
- * all that is left of a shop, and nobody can mend or split it. So, unlike a table, it is not refused for a record that the rules
- * refuse, which is left out and told, nor for its size: what fits into one change comes, and the same file again brings the rest.
+ * Converts a full export to commands for its filaments, printers, spools and open jobs, reusing each sheet's
+ * import logic. The file may be a shop's only backup, and users cannot repair or split it. So, unlike in a
+ * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
+ * importing it repeatedly.
  */
 import { type Said, said } from '../contract/file-flaws.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
@@ -14,10 +15,10 @@ import { SHEETS } from './sheets/index.ts';
 import type { Ask, Fields, Sheet } from './sheets/sheet.ts';
 import { noPlan, pathText, SourceNotes, type SourcePlan } from './source.ts';
 
-/** Room that is kept for the commands of one more record. */
+/** Headroom for the commands of one more record. */
 const ONE_RECORD = { commands: 5, bytes: 64 * 1024 } as const;
 
-/** Where a record of the shop has the id of one in the file, and differs in any of these, it is another. */
+/** Two records with the same id are different records if any of these fields differ. */
 const IDENTITY = {
   filaments: ['maker', 'material', 'colour'],
   printers: ['maker', 'model'],
@@ -28,9 +29,9 @@ const IDENTITY = {
 const encoder = new TextEncoder();
 
 /**
- * A dry run, step by step. Records that are here stay as they are. Where one that others name meets another record of the
- * shop, that is an error: they would get the wrong one, or none.
- * @param json what was parsed of the file
+ * Plans a restore incrementally. Existing records are left unchanged. A collision on a filament, printer or
+ * spool is an error, because references to it would resolve to the wrong record or to none.
+ * @param json the parsed file
  */
 export function* restoreSteps(json: unknown, shop: State): Generator<undefined, SourcePlan> {
   const file = yield* readExport(json);
@@ -115,7 +116,7 @@ class Restoring {
       if (told !== undefined) warnings.push({ path, message: told.message, why: told.why });
   }
 
-  /** Until one does not go through; gives why. */
+  /** Runs the commands until one fails, and returns its error. */
   #try(asks: readonly Ask[]): Trouble | undefined {
     for (const ask of asks) {
       const tried = this.#notes.rehearsal.try(ask);

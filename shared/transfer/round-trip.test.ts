@@ -1,4 +1,4 @@
-/** Nothing is lost on the way out and in again. */
+/** Exporting and re-importing CSV loses nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -22,13 +22,13 @@ const names = SHEET_NAMES;
 const idsOf = ({ archive: { jobs } }: Tables) =>
   Array.from({ length: jobs.length }, (_, at) => jobs.at(at)?.id);
 
-/** What is written, as it was meant. */
+/** Parses CSV to unescaped cells. */
 const cellsOf = (csv: string) =>
   [...parseCsv(csv)].flatMap((row) => (row.kind === 'row' ? [row.cells.map(meant)] : []));
 
-describe('what came out of a shop says nothing new to it', () => {
+describe("re-importing an export into the same shop changes nothing", () => {
   it.each(names)('%s', (name) => {
-    // Semicolons go with decimal commas: numbers with points are doubted there.
+    // Semicolon files usually have decimal commas, so decimal points would be ambiguous.
     const anyDelimiter = fc.constantFrom(...DELIMITERS.filter((delimiter) => delimiter !== ';'));
     fc.assert(
       fc.property(any, anyDelimiter, (shop, delimiter) => {
@@ -44,7 +44,7 @@ describe('what came out of a shop says nothing new to it', () => {
   });
 });
 
-/** The cells of a table's rows by header, without what the shop itself keeps up. */
+/** A sheet's cells by header, excluding computed columns. */
 function userFields(name: SheetName, shop: Tables, leave: readonly string[] = []) {
   const columns = SHEETS[name].columns.filter(({ computed, header }) => !computed && !leave.includes(header));
   return [...SHEETS[name].rows(shop, false)]
@@ -53,11 +53,11 @@ function userFields(name: SheetName, shop: Tables, leave: readonly string[] = []
     .sort();
 }
 
-/** Of a retired product there may be retired spools, while an equal product is on offer: those cannot come over. */
+/** Spools of a retired filament cannot be imported if an identical filament is active. */
 const cannotCome = (shop: Shop) =>
   [...shop.spools.values()].some(({ filament }) => shop.filaments.get(filament)?.retired === true);
 
-it('what came out of a shop makes an equal one of an empty one', () => {
+it("importing an export into an empty shop reproduces the records", () => {
   fc.assert(
     fc.property(any, (shop) => {
       fc.pre(!cannotCome(shop));
@@ -71,11 +71,11 @@ it('what came out of a shop makes an equal one of an empty one', () => {
   );
 });
 
-it('its open jobs come over as jobs that wait, with the copies that are left', () => {
+it("open jobs are imported as queued, with their remaining copies", () => {
   fc.assert(
     fc.property(any, (shop) => {
       fc.pre(!cannotCome(shop));
-      // A weighing or a new name may have taken what is promised here: there it would not be promised again.
+      // A weighing or rename may have overbooked the source shop, so give the target plenty of stock.
       const plenty = new Tables();
       for (const name of ['filament', 'printers'] as const) bringIn(name, csvOf(name, shop), plenty);
       const full = csvOf('spools', fullReels(shop));
@@ -102,7 +102,7 @@ it('its open jobs come over as jobs that wait, with the copies that are left', (
   );
 });
 
-describe('a job whose spool ran out and was thrown away while it printed', () => {
+describe("a job whose spool was retired mid-print", () => {
   const reel = { filament: { product: { material: 'PLA', colour: 'Red' } }, totalMg: 9, remainingMg: 9 };
   const shop = shopOf([
     { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
@@ -121,7 +121,7 @@ describe('a job whose spool ran out and was thrown away while it printed', () =>
     return other;
   }
 
-  it('comes over asking for one like it, which is told', () => {
+  it("is imported for matching filament, with a warning", () => {
     const other = withItsStock();
     expect(bringIn('jobs', jobs, other)).toMatchObject({
       errors: [],
@@ -135,34 +135,34 @@ describe('a job whose spool ran out and was thrown away while it printed', () =>
     });
   });
 
-  it('says nothing new the second time, in either shop', () => {
+  it("is unchanged by a second import, in either shop", () => {
     const other = withItsStock();
     bringIn('jobs', jobs, other);
     for (const either of [shop, other])
       expect(planCsv('jobs', jobs, either)).toMatchObject({ commands: [], errors: [], warnings: [] });
   });
 
-  it('keeps the material that its row names', () => {
+  it("keeps the material given in its row", () => {
     const petg = 'File,Weight (g),Spool,Material,Status\nb.gcode,0.001,empty,PETG,Running';
     expect(planCsv('jobs', petg, withItsStock()).errors).toMatchObject([
       { why: { params: { refusal: { code: 'insufficientStock', params: { material: 'PETG' } } } } },
     ]);
   });
 
-  it('does not lose a spool that it was given since', () => {
+  it("does not lose a spool assigned since the first import", () => {
     const other = withItsStock();
     bringIn('jobs', jobs, other);
     send([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
     expect(planCsv('jobs', jobs, other).errors).toMatchObject(refused);
   });
 
-  it('is no excuse for a new order from a retired spool', () => {
+  it("does not make a retired spool valid for new jobs", () => {
     const order = 'File,Weight (g),Spool\nb.gcode,0.001,empty';
     expect(planCsv('jobs', order, withItsStock()).errors).toMatchObject(refused);
   });
 });
 
-/** The jobs of a shop, where those that name a retired spool ask for their material, or else for the spool's. */
+/** Copies the jobs, replacing a retired spool with the job's material, or else the spool's. */
 function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
   const ordered = new Tables();
   for (const job of jobs.values()) {
@@ -175,7 +175,7 @@ function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
   return ordered;
 }
 
-/** Spools of whatever open jobs ask for. */
+/** Creates spools for every material and colour that open jobs need. */
 const stockFor = ({ jobs }: Shop) =>
   [...jobs.values()]
     .filter((job) => !isOver(job) && job.material !== null)
@@ -187,7 +187,7 @@ const stockFor = ({ jobs }: Shop) =>
       }),
     );
 
-/** The same filament and spools, that hold whatever was promised of them. */
+/** Copies the filaments and spools, with enough weight for any reservation. */
 function fullReels(shop: Tables): Tables {
   const full = new Tables();
   for (const filament of shop.filaments.values())
@@ -199,7 +199,7 @@ function fullReels(shop: Tables): Tables {
   return full;
 }
 
-it('an archived job that was edited there is written once, as it is now', () => {
+it("exports an edited archived job once, in its latest version", () => {
   const log = Array.from({ length: 201 }, (_, i) => `J${i}`).flatMap((id) => [
     { type: 'job.create', id, spool: 'S', file: 'a.gcode', weightMg: 1 } as const,
     { type: 'job.cancel', id } as const,

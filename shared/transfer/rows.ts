@@ -1,4 +1,4 @@
-/** The rows of a table in the order in which they are to be brought in. */
+/** Reads a sheet's rows and sorts them into import order. */
 import { said } from '../contract/file-flaws.ts';
 import { MAX_WRONG } from './wrong.ts';
 import type { State } from '../domain/model.ts';
@@ -10,17 +10,17 @@ import type { Fields, Sheet } from './sheets/sheet.ts';
 export type RowsRead = Readonly<{
   rows: readonly Row[];
   errors: readonly LineError[];
-  /** Headers that no column answers to. */
+  /** Unrecognised column headers. */
   ignored: readonly string[];
-  /** After so many rows it was sure that they are too many; null where they are not. */
+  /** If the file exceeds the limits, the number of rows that fitted; otherwise null. */
   overflow: number | null;
 }>;
 
 const NONE = { rows: [], errors: [], ignored: [] } as const;
 
 /**
- * Reads a table, step by step, and stops as soon as it is sure to be too much.
- * @param most rows, and commands: each record that the shop does not have yet takes one at least
+ * Reads a sheet incrementally, stopping as soon as it is certain to exceed the limits.
+ * @param limits on rows and on commands; each new record needs at least one command
  */
 export function* readRows(
   sheet: Sheet,
@@ -61,13 +61,13 @@ export function* readRows(
   return { rows: inTurn(sheet, rows, shop), errors, ignored, overflow: null };
 }
 
-/** What is said at the end of so many errors that the rest is not looked at. */
+/** The final error, which says that the rest of the file was not checked. */
 const enough = (errors: readonly LineError[]): LineError => ({
   ...{ line: errors.at(-1)?.line ?? 1, column: null, character: 1 },
   ...said('enough'),
 });
 
-/** Whether a row takes a command of its own, whatever else is in the file. Equal spools can share one. */
+/** Whether a row certainly needs a command of its own. Identical spools can share one. */
 function surelyNew({ table }: Sheet, { id }: Fields, shop: State): boolean {
   if (id === undefined) return table !== 'spools';
   return !isKnown(table, id, shop);
@@ -78,7 +78,7 @@ function isKnown(table: Sheet['table'], id: unknown, shop: State): boolean {
   return shop[table].has(id) || (table === 'jobs' && shop.archive.jobs.has(id));
 }
 
-/** Ids that a file names are taken before any is generated: else a generated one could be taken for a named one. */
+/** Rows with explicit ids go first, so that a generated id cannot collide with them. */
 function inTurn(sheet: Sheet, rows: readonly Row[], shop: State): readonly Row[] {
   const isFirst = ({ given }: Row) =>
     sheet.isFirst?.(given) === true && !isKnown(sheet.table, given['id'], shop);

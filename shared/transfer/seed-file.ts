@@ -1,7 +1,7 @@
 /**
- * The file in which a node of the original Python system keeps its state (`state_node_5001.json`). Its collections are
- * objects keyed by id, in which a record need not say its own, or lists; weights go by either of two names; what else
- * is in it (term, vote, log) is of no interest here.
+ * Parses a state file of the legacy Python system (`state_node_5001.json`). Collections are arrays, or
+ * objects keyed by id whose records may omit the id. Weights have two possible names. The Raft state (term,
+ * vote, log) is ignored.
  */
 import { said } from '../contract/file-flaws.ts';
 import { fieldSaid, mustBe } from './field-said.ts';
@@ -10,7 +10,7 @@ import { z } from 'zod';
 import { pathText, type PathNote } from './source.ts';
 
 const id = z.union([z.string(), z.number()], mustBe('id')).transform(String);
-/** Its client sent some numbers as texts. */
+/** The legacy client sent some numbers as strings. */
 const grams = z
   .union(
     [
@@ -54,7 +54,7 @@ export type SeedFile = Readonly<{
   jobs: readonly At<SeedJob>[];
 }>;
 
-/** What the fields of a schema are called in the file, where that is another name. */
+/** Maps a schema field to its name in the file. */
 const spelled = (field: PropertyKey) =>
   field === 'totalMg'
     ? 'total_weight_in_grams'
@@ -64,7 +64,7 @@ const spelled = (field: PropertyKey) =>
 
 const NAMES = [printer, filament, job].flatMap(({ shape }) => Object.keys(shape));
 
-/** What is read of a record, with its id, and with the one name for weights. */
+/** Picks the known fields of a record, fills in its id and unifies the weight names. */
 function normal(key: string | number, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const fields = value as Readonly<Record<string, unknown>>;
@@ -74,7 +74,10 @@ function normal(key: string | number, value: unknown): unknown {
   return { ...read, id: fields['id'] ?? (typeof key === 'string' ? key : undefined), totalMg, remainingMg };
 }
 
-/** @param json what was parsed of a file. Gives, step by step, what is in it, or everything that is wrong with it. */
+/**
+ * Incrementally parses the file, returning its records or its errors.
+ * @param json the parsed file
+ */
 export function* readSeed(
   json: unknown,
 ): Generator<undefined, SeedFile | Readonly<{ errors: readonly PathNote[] }>> {

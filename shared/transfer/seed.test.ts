@@ -7,7 +7,7 @@ import { send } from './testing/bring-in.ts';
 
 const planSeed = (json: unknown, shop: Tables) => drain(seedSteps(json, shop));
 
-/** As a node of the original writes it. */
+/** A state file as the legacy system writes it. */
 const state = {
   ...{ term: 4, voted_for: 'node_5001', commit_index: 12, log: [{ op: 'add_printer' }] },
   printers: {
@@ -65,14 +65,14 @@ function broughtIn(json: unknown, shop = new Tables()) {
 const asList = (records: Readonly<Record<string, object>>) =>
   Object.entries(records).map(([id, record]) => ({ id, ...record }));
 
-describe('the state of a node', () => {
+describe("legacy import", () => {
   it.each([
     ['keyed by id', state],
     [
       'as lists',
       { printers: asList(state.printers), filaments: asList(state.filaments), jobs: asList(state.jobs) },
     ],
-  ])('comes over whole, %s', (_name, json) => {
+  ])("imports all records when they are stored %s", (_name, json) => {
     const { shop } = broughtIn(json);
     expect(shop.printers.get('P1')).toMatchObject({ maker: 'Creality', model: 'Ender 3' });
     expect(shop.spools.get('F1')).toMatchObject({
@@ -90,14 +90,14 @@ describe('the state of a node', () => {
     ]);
   });
 
-  it('comes once', () => {
+  it("is idempotent", () => {
     const { shop } = broughtIn(state);
     const again = planSeed(state, shop);
     expect(again).toMatchObject({ creates: [], commands: [], errors: [] });
     expect(again.same).toHaveLength(8);
   });
 
-  it('may have more taken from a spool than it held', () => {
+  it("accepts jobs that used more than their spool held", () => {
     const job = (status: string, print_weight_in_grams: number) => ({
       printer_id: 'P1',
       filament_id: 'F1',
@@ -114,7 +114,7 @@ describe('the state of a node', () => {
     expect(shop.jobs.get('B')).toMatchObject({ status: 'Done' });
   });
 
-  it('may say that more is left than there was: it is full then', () => {
+  it("clamps the remaining weight to the total", () => {
     const { shop } = broughtIn({
       filaments: { F1: { type: 'PLA', color: 'Red', total_weight: 10, remaining_weight: 20 } },
     });
@@ -122,7 +122,7 @@ describe('the state of a node', () => {
   });
 });
 
-it('whatever the original came to, what is left and how each job stands are as in its file', () => {
+it("preserves remaining weights and job statuses for any legacy state", () => {
   const jobs = fc.array(
     fc.record({
       weight: fc.integer({ min: 1, max: 400 }),
@@ -132,7 +132,7 @@ it('whatever the original came to, what is left and how each job stands are as i
   );
   fc.assert(
     fc.property(jobs, fc.integer({ min: 0, max: 1_000 }), (wanted, remaining) => {
-      // As the original checked: a printer runs one job, and what is open was there when it was ordered.
+      // Apply the legacy rules: one running job per printer, and open jobs had enough filament when created.
       let [running, openGrams] = [0, 0];
       const kept = wanted.filter(({ status, weight }) => {
         const open = status === 'Queued' || status === 'Running';
@@ -158,13 +158,13 @@ it('whatever the original came to, what is left and how each job stands are as i
 
 const job = state.jobs.J3;
 it.each([
-  ['no state', [], ''],
-  ['a collection that is none', { printers: 3 }, 'printers'],
-  ['no model', { printers: { P1: { company: 'x' } } }, 'printers.P1.model'],
+  ['a file that is not a state file', [], ''],
+  ['an invalid collection', { printers: 3 }, 'printers'],
+  ['a missing model', { printers: { P1: { company: 'x' } } }, 'printers.P1.model'],
   ['an empty maker', { printers: { P1: { company: '', model: 'x' } } }, 'printers.P1.company'],
-  ['no id in a list', { printers: [{ company: 'x', model: 'y' }] }, 'printers[0].id'],
+  ['a list item without an id', { printers: [{ company: 'x', model: 'y' }] }, 'printers[0].id'],
   [
-    'no weight',
+    'a missing weight',
     { filaments: { F1: { type: 'PLA', color: 'Red', remaining_weight: 'much' } } },
     'filaments.F1.total_weight_in_grams',
   ],
@@ -174,12 +174,12 @@ it.each([
     'filaments.F1.remaining_weight_in_grams',
   ],
   [
-    'a job of less than nothing',
+    'a negative job weight',
     { ...state, jobs: { J: { ...job, id: 'J', print_weight_in_grams: -500 } } },
     'jobs.J.print_weight_in_grams',
   ],
-  ['a status that is none', { ...state, jobs: { J: { ...job, status: 'Lost' } } }, 'jobs.J.status'],
-  ['a printer that is none', { ...state, jobs: { J: { ...job, id: 'J', printer_id: 'P9' } } }, 'jobs.J'],
+  ['an unknown status', { ...state, jobs: { J: { ...job, status: 'Lost' } } }, 'jobs.J.status'],
+  ['an unknown printer', { ...state, jobs: { J: { ...job, id: 'J', printer_id: 'P9' } } }, 'jobs.J'],
   [
     'two jobs running on one printer',
     {
@@ -188,7 +188,7 @@ it.each([
     },
     'jobs.B',
   ],
-])('is refused with %s, by path', (_name, json, path) => {
+])("rejects %s and reports its path", (_name, json, path) => {
   const plan = planSeed(json, new Tables());
   expect([...new Set(plan.errors.map((error) => error.path))]).toContain(path);
   expect(plan.commands).toEqual([]);

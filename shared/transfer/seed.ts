@@ -1,7 +1,7 @@
 /**
- * The original Python system's records as commands. Its filaments are spools here; its jobs are brought to where they
- * were by the way that they went, so that prints and what they took are on record too. Weighing wins: the last word on
- * a spool is what the file says is left on it. When things happened is not kept: the log has its own time.
+ * Converts the legacy Python system's records to commands. Its filaments become spools. Jobs are replayed to
+ * their final status, so that prints and usage are recorded too. A final weighing sets each spool to the
+ * weight in the file. The original timestamps are not preserved.
  */
 import type { State } from '../domain/model.ts';
 import { Rehearsal } from './rehearsal.ts';
@@ -10,9 +10,8 @@ import type { Ask } from './sheets/sheet.ts';
 import { noPlan, SourceNotes, type SourceOptions, type SourcePlan } from './source.ts';
 
 /**
- * A dry run, step by step, of bringing in a state file. Records whose ids are known are left as they are.
- * Between any two steps other work can have a turn.
- * @param json what was parsed of the file
+ * Incrementally plans the import of a state file. Records with known ids are left unchanged.
+ * @param json the parsed file
  */
 export function* seedSteps(
   json: unknown,
@@ -31,12 +30,12 @@ export function* seedSteps(
   return notes.plan();
 }
 
-/** What is to be done, one record a step: printers, spools, jobs, and what is left on the spools in the end. */
+/** Yields one step per record: printers, spools, jobs, then the final weighings. */
 function* takeAll(notes: SourceNotes, file: SeedFile): Generator<() => void, undefined> {
   for (const printer of file.printers) yield () => takePrinter(notes, printer);
   const mine: Spools = new Map();
   yield* takeSpools(notes, file, mine);
-  // What is over first: it needs its grams only until it is booked.
+  // Finished jobs go first, since they release their reservations straight away.
   const rank = ({ value: { status } }: At<SeedJob>) =>
     ['cancelled', 'done', 'queued', 'running'].indexOf(status);
   for (const job of [...file.jobs].sort((one, other) => rank(one) - rank(other)))
@@ -58,7 +57,10 @@ function takePrinter(notes: SourceNotes, { path, value }: SeedFile['printers'][n
 
 type Spools = Map<string, SeedFile['filaments'][number]>;
 
-/** Makes the spools, with what the jobs that are done will take still on them; those that are made here are `mine`. */
+/**
+ * Creates the spools, adding back the weight that replaying finished jobs will deduct. New spools are added
+ * to `created`.
+ */
 function* takeSpools(
   notes: SourceNotes,
   { filaments, jobs }: SeedFile,
@@ -92,7 +94,7 @@ function takeSpool(
     id,
     filament: { product: { material: type, colour: color } },
     totalMg,
-    // A spool cannot hold more than it ever did; what is wrong is left as it is, to be refused.
+    // Clamp to the total, but pass a negative value through so that validation rejects it.
     remainingMg: remainingMg < 0 ? remainingMg : Math.min(totalMg, remainingMg + bookedMg),
   };
   const names = {
@@ -105,7 +107,7 @@ function takeSpool(
 const isKnown = ({ rehearsal: { shop } }: SourceNotes, job: string) =>
   shop.jobs.has(job) || shop.archive.jobs.has(job);
 
-/** @param weighable the spool is new as well: it may be weighed so that it has what the job takes */
+/** @param weighable whether this import created the spool, so its weight may be raised to cover the job */
 function takeJob(notes: SourceNotes, { path, value }: At<SeedJob>, weighable: boolean): void {
   const {
     id,
@@ -121,12 +123,12 @@ function takeJob(notes: SourceNotes, { path, value }: At<SeedJob>, weighable: bo
   }
   const asks: Ask[] = [];
   const there = notes.rehearsal.shop.spools.get(spool);
-  // The original let more be taken than there was. As long as a reel can hold it, it is on the reel until the end.
+  // The legacy system allowed overdrawing a spool. Top it up, within its capacity, until the final weighing.
   const wantedMg = (there?.reservedMg ?? 0) + weightMg;
   if (weighable && there !== undefined && there.remainingMg < wantedMg && wantedMg <= there.totalMg)
     asks.push({ type: 'spool.weigh', id: spool, remainingMg: wantedMg });
   asks.push({ type: 'job.create', id, printer, spool, file, weightMg });
-  // Whether it fitted is no question any more: it was printed, or is being printed.
+  // Skip the fit checks, since the print has already started.
   if (status === 'running' || status === 'done')
     asks.push({ type: 'job.start', id, cleared: true, anyway: true });
   if (status === 'done') asks.push({ type: 'job.finish', id });

@@ -1,4 +1,7 @@
-/** What bringing in another program's JSON comes to: as `plan.ts` says it of CSV, but by path instead of by line. */
+/**
+ * Import plans for JSON files. They resemble the CSV plans in `plan.ts`, but locate records by path instead
+ * of by line.
+ */
 import type { Said } from '../contract/file-flaws.ts';
 import type { Remainder } from '../contract/files.ts';
 import type { SingleCommand } from '../domain/commands.ts';
@@ -6,24 +9,24 @@ import type { Id } from '../domain/text.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { Ask } from './sheets/sheet.ts';
 
-/** `path`: where in the file, like `[3].filament.density`. */
+/** `path` is a JSON path such as `[3].filament.density`. */
 export type PathNote = Readonly<{ path: string }> & Said;
 export type PlannedRecord = Readonly<{ path: string; id: Id }>;
 export type SourcePlan = Readonly<{
   creates: readonly PlannedRecord[];
-  /** What is here already, under its id or as an equal product: nothing is done about it. */
+  /** Records that already exist, by id or as the same product, and are left unchanged. */
   same: readonly PlannedRecord[];
-  /** In the order in which they are to be sent, until one is refused; none if anything is wrong. */
+  /** In execution order. Empty if there are errors. */
   commands: readonly SingleCommand[];
   errors: readonly PathNote[];
-  /** What comes over otherwise than it was. */
+  /** Data that is altered or skipped on import. */
   warnings: readonly PathNote[];
-  /** It is more than may be done at once: after so many records it was given up, and nothing else is told. */
+  /** If the file exceeds the limits, the number of records that fitted. The other fields are then empty. */
   overflow: number | null;
 }> &
   Remainder;
 
-/** More than an id may have: a longer name is cut, since it stands in everything that is told of its record. */
+/** Longer than any valid id. Longer keys are truncated, since every message about the record repeats them. */
 const MAX_NAME = 80;
 
 /** `['spools', 3, 'id']` → `spools[3].id`. */
@@ -37,7 +40,7 @@ export function pathText(path: readonly PropertyKey[]): string {
     .join('');
 }
 
-/** Notes what came of each record while it is tried. */
+/** Collects the outcome of dry-running each record. */
 export class SourceNotes {
   readonly creates: PlannedRecord[] = [];
   readonly same: PlannedRecord[] = [];
@@ -49,7 +52,7 @@ export class SourceNotes {
     this.rehearsal = rehearsal;
   }
 
-  /** Tries commands until one does not go through, which is noted under the record's path. */
+  /** Runs commands until one fails, and records its errors under `path`. */
   all(path: string, asks: readonly Ask[], names: Readonly<Record<string, string>> = {}): boolean {
     return asks.every((ask) => {
       const tried = this.rehearsal.try(ask);
@@ -65,7 +68,7 @@ export class SourceNotes {
     });
   }
 
-  /** The same for a record that is to be made. */
+  /** Like `tryAll`, but also lists the record as created on success. */
   create(path: string, id: Id, asks: readonly Ask[], names?: Readonly<Record<string, string>>): boolean {
     const made = this.all(path, asks, names);
     if (made) this.creates.push({ path, id });
@@ -78,14 +81,14 @@ export class SourceNotes {
     return { creates, same, errors, warnings, commands, overflow: null };
   }
 
-  /** That it is too much, once it is. @param most commands */
+  /** Returns an overflow plan if there are more than `maxCommands`, otherwise null. */
   overflow(most: number): SourcePlan | null {
     if (this.rehearsal.commands.length <= most) return null;
     return { ...noPlan([]), overflow: Math.max(0, this.creates.length + this.same.length - 1) };
   }
 }
 
-/** A plan of which nothing came but what is wrong. */
+/** A plan that contains only errors. */
 export const noPlan = (errors: readonly PathNote[]): SourcePlan => ({
   creates: [],
   same: [],
@@ -95,5 +98,5 @@ export const noPlan = (errors: readonly PathNote[]): SourcePlan => ({
   overflow: null,
 });
 
-/** `most`: how many commands may come of a file; of more nothing is told but that they are too many. */
+/** `most` limits the commands of a file. Beyond it, the plan reports only the overflow. */
 export type SourceOptions = Readonly<{ most?: Readonly<{ commands: number }> }>;

@@ -1,7 +1,7 @@
 /**
- * What Spoolman writes, read tolerantly: what is needed has to be there and be of its kind, anything else may be there.
- * Its API nests a spool's filament and that one's vendor; its export (`/api/v1/export/spools?fmt=json`) writes the same
- * as flat fields with dots in their names (`"filament.vendor.name"`), and times as Python prints them. Both are read.
+ * Parses Spoolman data, validating the fields it needs and ignoring the rest. Accepts both the API format,
+ * which nests filament and vendor, and the export format (`/api/v1/export/spools?fmt=json`), which has dotted
+ * keys (`"filament.vendor.name"`) and Python-style timestamps.
  */
 import { type Fields, isFields } from '../contract/fields.ts';
 import { said } from '../contract/file-flaws.ts';
@@ -68,7 +68,7 @@ export type SpoolmanFilament = z.output<typeof filament>;
 export type SpoolmanSpool = z.output<typeof spool>;
 export type At<T> = Readonly<{ path: string; value: T }>;
 export type SpoolmanFile = Readonly<{
-  /** By their own ids. */
+  /** Vendor names by Spoolman id. */
   vendors: ReadonlyMap<string, string>;
   filaments: readonly At<SpoolmanFilament>[];
   byId: ReadonlyMap<string, SpoolmanFilament>;
@@ -77,7 +77,7 @@ export type SpoolmanFile = Readonly<{
 
 /**
  * `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`.
- * @param within the records that lie in one another in it; nothing else is looked into, however deep it is
+ * @param within the keys to expand, outermost first; nothing else is traversed
  */
 function nested(value: unknown, within: readonly string[]): unknown {
   const [name, ...deeper] = within;
@@ -93,7 +93,10 @@ function nested(value: unknown, within: readonly string[]): unknown {
 const isSpool = (value: unknown) =>
   isFields(value) && Object.keys(value).some((key) => /^filament(_id$|\.|$)/.test(key));
 
-/** @param json what was parsed of a file. Gives, step by step, what is in it, or everything that is wrong with it. */
+/**
+ * Incrementally parses the file, returning its records or its errors.
+ * @param json the parsed file
+ */
 export function* readSpoolman(
   json: unknown,
 ): Generator<undefined, SpoolmanFile | Readonly<{ errors: readonly PathNote[] }>> {

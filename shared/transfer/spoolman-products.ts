@@ -1,4 +1,4 @@
-/** Spoolman's filaments as products of the shop. */
+/** Imports Spoolman filaments. */
 import { upperCase } from '../domain/letter-case.ts';
 import type { Filament } from '../domain/model.ts';
 import { productKey } from '../domain/products.ts';
@@ -7,9 +7,9 @@ import { productName } from '../contract/words.ts';
 import type { SourceNotes } from './source.ts';
 import type { SpoolmanFilament, SpoolmanFile } from './spoolman-file.ts';
 
-/** Thousandths of a number, as a whole one; null where there is none. */
+/** Converts to integer thousandths, or null if the value is missing. */
 export const milli = (value: number | null | undefined) => scaled(value, 1_000);
-/** Hundredths, likewise. */
+/** Converts to integer hundredths, or null if the value is missing. */
 export const cents = (value: number | null | undefined) => scaled(value, 100);
 const whole = (value: number | null | undefined) => scaled(value, 1);
 const scaled = (value: number | null | undefined, by: number) =>
@@ -18,7 +18,7 @@ const positive = (value: number | null) => (value === null || value <= 0 ? null 
 
 const CONTROLS = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]+/gu;
 
-/** Spoolman's texts may have several lines, and more letters: one line of so many, and a warning where letters went. */
+/** Collapses text to one line of at most `maximum` characters, with a warning if it is truncated. */
 export function cleanText(
   { warnings }: SourceNotes,
   path: string,
@@ -35,13 +35,16 @@ export function cleanText(
     .trim();
 }
 
-/** `RRGGBB`, with or without `#` and opacity, as `#rrggbb`; what is none of them as it is, to be refused. */
+/**
+ * Normalises `RRGGBB`, with optional `#` and alpha, to `#rrggbb`. Other input is passed on for validation to
+ * reject.
+ */
 const hexOf = (colour: string) => {
   const found = /^#?([0-9a-f]{6})(?:[0-9a-f]{2})?$/i.exec(colour.trim());
   return found?.[1] === undefined ? colour : `#${found[1].toLowerCase()}`;
 };
 
-/** What a command's fields are called in the file. */
+/** Maps command fields to Spoolman's field names. */
 const NAMES = {
   maker: 'vendor.name',
   material: 'material',
@@ -59,11 +62,11 @@ const NAMES = {
   note: 'comment',
 } as const;
 
-/** Which product of the shop each filament of a file is, once it was taken. */
+/** Imports filaments and maps their Spoolman ids to shop ids. */
 export class SpoolmanProducts {
   readonly #notes: SourceNotes;
   readonly #vendors: SpoolmanFile['vendors'];
-  /** Undefined where it could not be taken: that is told once, not for each of its spools. */
+  /** Undefined marks a failed import, so that it is reported once and not for each spool. */
   readonly #taken = new Map<string, string | undefined>();
 
   constructor(notes: SourceNotes, { vendors }: SpoolmanFile) {
@@ -93,7 +96,7 @@ export class SpoolmanProducts {
       this.#is(path, filament, equal.id);
       return;
     }
-    // The same words for another thickness: two products need two names.
+    // The same name exists with a different diameter, so make this one unique.
     const colour =
       equal === undefined ? product.colour : `${product.colour} (${product.diameterUm / 1_000} mm)`;
     const create = { ...product, type: 'filament.create', id, colour } as const;

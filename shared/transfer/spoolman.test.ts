@@ -44,7 +44,7 @@ const spool = {
   },
   ...{ lot_nr: 'L-9', comment: null, archived: false, extra: {} },
 };
-/** The same as `/api/v1/export/spools?fmt=json` writes it: flat, and with times as Python prints them. */
+/** The same spool from `/api/v1/export/spools?fmt=json`, with flat keys and Python-style timestamps. */
 const flat = {
   ...{
     id: 3,
@@ -75,19 +75,19 @@ function broughtIn(json: unknown, shop = new Tables()) {
   return { plan, shop };
 }
 
-describe('a spool with its filament and that one’s vendor', () => {
+describe("a spool with its filament and vendor", () => {
   it.each([
-    ['as its API gives it', [spool]],
-    ['as its export writes it', [flat]],
+    ['from the API format', [spool]],
+    ['from the export format', [flat]],
     [
-      'in parts that name each other',
+      'from separate lists linked by id',
       {
         vendors: [vendor],
         filaments: [{ ...filament, vendor: null, vendor_id: 1 }],
         spools: [{ ...spool, filament: undefined, filament_id: 7 }],
       },
     ],
-  ])('is a product and a spool of it, %s', (_name, json) => {
+  ])("imports as a filament and a spool %s", (_name, json) => {
     const { plan, shop } = broughtIn(json);
     expect(plan.creates.map(({ id }) => id)).toEqual(['F-SM-7', 'S-SM-3']);
     expect(shop.filaments.get('F-SM-7')).toMatchObject({
@@ -119,7 +119,7 @@ describe('a spool with its filament and that one’s vendor', () => {
     });
   });
 
-  it('comes once: what is known is left as it is', () => {
+  it("is left unchanged by a second import", () => {
     const { shop } = broughtIn([spool]);
     const again = planSpoolman([{ ...spool, used_weight: 900 }], shop);
     expect(again).toMatchObject({ creates: [], commands: [], errors: [] });
@@ -127,21 +127,21 @@ describe('a spool with its filament and that one’s vendor', () => {
   });
 });
 
-describe('a file of another version', () => {
+describe("other Spoolman versions", () => {
   const plain = { id: 7, name: 'Galaxy Black', material: 'PLA', diameter: 1.75 };
   it.each<[string, unknown, object]>([
     [
-      'before spools had weights of their own',
+      'with the weight only on the filament',
       [{ id: 3, filament: { ...plain, weight: 750 }, used_weight: 50, remaining_weight: 700 }],
       { totalMg: 750_000, remainingMg: 700_000 },
     ],
     [
-      'before that, from what is left and what was used',
+      'with only used and remaining weights',
       [{ id: 3, filament: plain, used_weight: 300, remaining_weight: 700 }],
       { totalMg: 1_000_000, remainingMg: 700_000 },
     ],
     [
-      'with fields that nobody knows yet',
+      'with unknown fields',
       [
         {
           ...spool,
@@ -152,21 +152,21 @@ describe('a file of another version', () => {
       { totalMg: 1_000_000, lot: 'L-9' },
     ],
     [
-      'with ids that are texts',
+      'with string ids',
       [{ ...spool, id: '3', filament: { ...filament, id: 'esun_pla' } }],
       { filament: 'F-SM-esun_pla' },
     ],
-    ['with what was not said left out', [{ id: 3, filament: plain, initial_weight: 500 }], { location: '' }],
-  ])('%s, comes over', (_name, json, expected) => {
+    ['without optional fields', [{ id: 3, filament: plain, initial_weight: 500 }], { location: '' }],
+  ])("imports a file %s", (_name, json, expected) => {
     expect(broughtIn(json).shop.spools.get('S-SM-3')).toMatchObject(expected);
   });
 });
 
-it('filaments alone are products', () => {
+it("imports a list of filaments without spools", () => {
   expect(broughtIn([filament]).shop.filaments.size).toBe(1);
 });
 
-it('an archived spool is retired, an overdrawn one is empty, one without a weight is as full as its filament says', () => {
+it("retires archived spools, empties overdrawn ones and defaults to the weight of the filament", () => {
   const { shop } = broughtIn([
     { ...spool, id: 1, archived: true },
     { ...spool, id: 2, used_weight: 1_200 },
@@ -177,7 +177,7 @@ it('an archived spool is retired, an overdrawn one is empty, one without a weigh
   expect(shop.spools.get('S-SM-3')?.remainingMg).toBe(1_000_000);
 });
 
-it('several colours are several hexes, and a colour without a name is called as its hex', () => {
+it("imports multiple hex colours and names an unnamed colour after its hex", () => {
   const { shop } = broughtIn([
     { ...filament, name: null, color_hex: null, multi_color_hexes: 'FF0000,00ff00,0000FF' },
   ]);
@@ -186,13 +186,13 @@ it('several colours are several hexes, and a colour without a name is called as 
   });
 });
 
-describe('a product that is here already', () => {
+describe("an existing product", () => {
   const here = () =>
     shopOf([
       { type: 'filament.create', id: 'F1', maker: 'prusament', material: 'PLA', colour: 'galaxy black' },
     ]);
 
-  it('is that one, with a warning', () => {
+  it("is reused, with a warning", () => {
     const { plan, shop } = broughtIn([spool], here());
     expect(shop.spools.get('S-SM-3')?.filament).toBe('F1');
     expect(plan.same).toEqual([{ path: '[0].filament', id: 'F1' }]);
@@ -201,41 +201,41 @@ describe('a product that is here already', () => {
     ]);
   });
 
-  it('is another one if it is of another thickness', () => {
+  it("is not reused if the diameter differs", () => {
     const { shop } = broughtIn([{ ...filament, diameter: 2.85 }], here());
     expect(shop.filaments.get('F-SM-7')?.colour).toBe('Galaxy Black (2.85 mm)');
   });
 });
 
-it('texts that are too long are cut, with a warning', () => {
+it("truncates long text with a warning", () => {
   const { plan, shop } = broughtIn([{ ...filament, comment: `${'x'.repeat(499)}🧵` }]);
   expect(shop.filaments.get('F-SM-7')?.note).toBe('x'.repeat(499));
   expect(plan.warnings).toMatchObject([{ path: '[0].comment' }]);
 });
 
 it.each([
-  ['no export', 'spools', ''],
+  ['a bare string', 'spools', ''],
   ['nothing', null, ''],
-  ['another object', { printers: [] }, ''],
-  ['no list', { spools: {} }, 'spools'],
+  ['an unrelated object', { printers: [] }, ''],
+  ['a collection that is not an array', { spools: {} }, 'spools'],
   ['no id', [{ ...spool, id: undefined }], '[0].id'],
-  ['a number that is a text', [{ ...spool, used_weight: 'much' }], '[0].used_weight'],
-  ['a weight below nothing', [{ ...spool, spool_weight: -5 }], '[0].spool_weight'],
-  ['a price beyond all', [{ ...spool, price: 1e12 }], '[0].price'],
-  ['a time beyond all', [{ ...spool, first_used: '9999-12-31T00:00:00Z' }], '[0].first_used'],
-  ['a list within a list', [[spool]], '[0]'],
+  ['a string in a number field', [{ ...spool, used_weight: 'much' }], '[0].used_weight'],
+  ['a negative weight', [{ ...spool, spool_weight: -5 }], '[0].spool_weight'],
+  ['an out-of-range price', [{ ...spool, price: 1e12 }], '[0].price'],
+  ['an out-of-range time', [{ ...spool, first_used: '9999-12-31T00:00:00Z' }], '[0].first_used'],
+  ['a nested array', [[spool]], '[0]'],
   ['no diameter', [spool, { ...spool, filament: { ...filament, diameter: null } }], '[1].filament.diameter'],
   ['no diameter, flat', [{ ...flat, 'filament.diameter': null }], '[0].filament.diameter'],
-  ['a time that is none', [{ ...spool, first_used: 'yesterday' }], '[0].first_used'],
+  ['an invalid time', [{ ...spool, first_used: 'yesterday' }], '[0].first_used'],
   [
-    'a filament that is missing',
+    'a missing filament',
     { spools: [{ ...spool, filament: undefined, filament_id: 9 }] },
     'spools[0].filament_id',
   ],
   ['no material', [{ ...spool, filament: { ...filament, material: null } }], '[0].filament.material'],
   ['no colour at all', [{ ...filament, name: '', color_hex: null }], '[0].name'],
   ['an absurd density', [{ ...filament, density: 1_240 }], '[0].density'],
-  ['a hex that is none', [{ ...filament, color_hex: 'GGGGGG' }], '[0].color_hex'],
+  ['an invalid hex colour', [{ ...filament, color_hex: 'GGGGGG' }], '[0].color_hex'],
   [
     'no weight at all',
     [
@@ -249,7 +249,7 @@ it.each([
     ],
     '[0].initial_weight',
   ],
-])('is refused with %s, by path', (_name, json, path) => {
+])("reports the error path for %s", (_name, json, path) => {
   const plan = planSpoolman(json, new Tables());
   expect(plan.errors.map((error) => error.path)).toEqual([path]);
   expect(plan.commands).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * An export of Spoolman as commands. Ids are made from Spoolman's own, so that what was brought in once is known when it
- * comes again, and is left as it is: the shop's records may have moved on since then.
+ * Converts a Spoolman export to commands. Ids are derived from Spoolman's, so a repeated import recognises
+ * its records and leaves them unchanged; the shop's versions may be newer.
  */
 import { said } from '../contract/file-flaws.ts';
 import type { State } from '../domain/model.ts';
@@ -12,9 +12,8 @@ import { cents, cleanText, milli, SpoolmanProducts } from './spoolman-products.t
 import { MAX_WRONG } from './wrong.ts';
 
 /**
- * A dry run, step by step, of bringing in Spoolman's records.
- * Between any two steps other work can have a turn.
- * @param json what was parsed of a file: a list of spools or of filaments, or an object of both
+ * Incrementally plans a Spoolman import.
+ * @param json the parsed file: an array of spools or filaments, or an object with both
  */
 export function* spoolmanSteps(
   json: unknown,
@@ -43,7 +42,7 @@ export function* spoolmanSteps(
   return notes.plan();
 }
 
-/** What a command's fields are called in the file. */
+/** Maps command fields to Spoolman's field names. */
 const NAMES = {
   totalMg: 'initial_weight',
   remainingMg: 'used_weight',

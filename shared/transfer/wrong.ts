@@ -1,2 +1,2 @@
-/** Things that are wrong with a file, after which nobody looks any further: more would only take memory. */
+/** Validation of a file stops after this many errors, to bound memory use. */
 export const MAX_WRONG = 1_000;

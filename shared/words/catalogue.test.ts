@@ -4,7 +4,7 @@ import { LANGUAGES } from './language.ts';
 
 type Texts = { readonly [key: string]: string | Texts };
 
-/** Every text with its key: `refusals.held`. */
+/** Flattens a catalogue to dotted keys such as `refusals.held`. */
 function textsOf(texts: Texts, path = ''): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(texts).flatMap(([key, value]): (readonly [string, string])[] =>
@@ -20,13 +20,13 @@ const english = textsOf(CATALOGUE.en);
 describe.each(LANGUAGES)('the catalogue in %s', (language) => {
   const texts = textsOf(CATALOGUE[language]);
 
-  it('has every text of the English one, and no others', () => {
+  it("has exactly the English keys", () => {
     expect([...texts.keys()].sort()).toEqual([...english.keys()].sort());
   });
 
-  it('fills in what the English one fills in', () => {
+  it("uses the same placeholders as English", () => {
     for (const [key, text] of texts) {
-      // “1 day” needs no number.
+      // A plural form such as “1 day” may omit the count.
       const said = new Set(filledIn(text));
       const asked = new Set(filledIn(english.get(key) ?? ''));
       if (/_(one|other)$/.test(key)) [said, asked].forEach((names) => names.delete('count'));
@@ -34,11 +34,11 @@ describe.each(LANGUAGES)('the catalogue in %s', (language) => {
     }
   });
 
-  it('has no empty text, and none with space at its ends', () => {
+  it("has no empty or untrimmed text", () => {
     for (const [key, text] of texts) expect([key, text]).toEqual([key, text.trim() || '(empty)']);
   });
 
-  it('has the plurals that this language asks for', () => {
+  it("has every plural form that the language requires", () => {
     const asked = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
     const plural = [...texts.keys()].filter((key) => key.endsWith('_other'));
     for (const key of plural)
@@ -46,7 +46,7 @@ describe.each(LANGUAGES)('the catalogue in %s', (language) => {
   });
 });
 
-it('is not English in any other language', () => {
+it("has no untranslated English sentences in German", () => {
   const german = textsOf(CATALOGUE.de);
   const same = [...english].filter(
     ([key, text]) => /\w{4,} \w{3,} \w{3,}/.test(text) && german.get(key) === text,

@@ -1,6 +1,6 @@
 /**
- * Every word that PrintRaft says to its users, in every language. English is what the others are checked
- * against: by the compiler for the keys, by a test for what is filled in and for plurals.
+ * All user-facing text, in every language. English is the reference: the compiler checks the other languages'
+ * keys, and a test checks their placeholders and plurals.
  */
 import { de } from './de/index.ts';
 import { en } from './en/index.ts';
@@ -10,7 +10,7 @@ export const CATALOGUE: Readonly<Record<Language, Translation<typeof en>>> = { e
 
 declare module 'i18next' {
   interface CustomTypeOptions {
-    // Keys and what is filled in are checked where a text is asked for.
+    // Type-checks keys and placeholders at each `t()` call.
     resources: { translation: typeof en };
     returnNull: false;
   }

@@ -1,28 +1,31 @@
-/** Amounts and times as people read them in one place. */
+/** Locale-aware formatters for amounts, times and lists. */
 import type { TFunction } from 'i18next';
 
 export type Formats = Readonly<{
-  /** With the decimals that it has, at most three. */
+  /** Up to three decimal places. */
   number: (value: number) => string;
-  /** Milligrams, exactly: `12.5 g`. */
+  /** Formats milligrams as exact grams: `12.5 g`. */
   grams: (mg: number) => string;
-  /** Milligrams, rounded for lists: whole grams, or kilograms with two decimals from 10 kg on. */
+  /** Rounds milligrams for lists: whole grams, or kilograms with two decimals from 10 kg. */
   roughly: (mg: number) => string;
-  /** Micrometres: `0.4 mm`. */
+  /** Formats micrometres: `0.4 mm`. */
   millimetres: (um: number) => string;
-  /** Hundredths of whatever is paid with: `24.90`. */
+  /** Formats hundredths of the shop's currency: `24.90`. */
   money: (cents: number) => string;
-  /** Of bytes: `3.4 MB`. */
+  /** Formats bytes: `3.4 MB`. */
   megabytes: (bytes: number) => string;
-  /** A length of time in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
+  /** A duration in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
   span: (ms: number) => string;
-  /** The time of day for today, else with the date, and with the year where that is not plain. Moments are in epoch milliseconds. */
+  /**
+   * The time alone for today, otherwise with the date, and with the year if distant. All timestamps are epoch
+   * milliseconds.
+   */
   moment: (at: number, now: number) => string;
   /** `16:27`. */
   timeOfDay: (at: number) => string;
   /** Date and time, to the minute: `28 Nov 2026, 16:27`. */
   dateAndTime: (at: number) => string;
-  /** A date without its time, as tables have it: `28 Nov 2026`. */
+  /** The date alone, for tables: `28 Nov 2026`. */
   day: (at: number) => string;
   /** Date and time in full, for tooltips. */
   exactMoment: (at: number) => string;
@@ -32,12 +35,12 @@ export type Formats = Readonly<{
   either: (names: readonly string[]) => string;
 }>;
 
-/** Within so long of now nobody doubts which year is meant. */
+/** Dates this close to now are shown without a year. */
 const PLAIN_YEAR_MS = 180 * 24 * 3_600_000;
 
-/** @param inSentence makes a name fit to stand among others */
+/** @param isolate prepares a name for embedding in other text */
 export function createFormats(locale: string, t: TFunction, inSentence: (name: string) => string): Formats {
-  // Four digits stay together, so that nobody takes 1.000 g for one gram.
+  // Do not group four digits: 1.000 g could be read as one gram.
   const numbers = (digits: number, least = 0) =>
     once(
       () =>
@@ -54,7 +57,7 @@ export function createFormats(locale: string, t: TFunction, inSentence: (name: s
   const day = dates({ dateStyle: 'medium' });
   const full = dates({ dateStyle: 'medium', timeStyle: 'short' });
   const exactly = dates({ dateStyle: 'full', timeStyle: 'medium' });
-  // No comma before the last of a list, wherever English is read.
+  // No Oxford comma in any English locale.
   const habit = locale.startsWith('en') ? 'en-GB' : locale;
   const lists = (type: Intl.ListFormatType) => once(() => new Intl.ListFormat(habit, { type }));
   const [and, or] = [lists('conjunction'), lists('disjunction')];
@@ -82,7 +85,7 @@ export function createFormats(locale: string, t: TFunction, inSentence: (name: s
   };
 }
 
-/** Each is made when it is first used: together they take some 8 MB, and a workstation without a window needs none. */
+/** Formatters are created lazily: together they take about 8 MB, and a headless workstation needs none. */
 function once<T>(make: () => T): () => T {
   let made: T | undefined;
   return () => (made ??= make());

@@ -5,9 +5,9 @@ import { createWords, ENGLISH } from './words.ts';
 const english = createWords({ language: 'en', locale: 'en' });
 const german = createWords({ language: 'de', locale: 'de' });
 
-describe('a name that is written from right to left', () => {
+describe("a right-to-left name", () => {
   it.each(['שלום', 'أحمر ناري', 'J-1 שלום', 'ߒߞߏ', '𞤀𞤣𞤤𞤢𞤥'])(
-    '%s is kept together in every sentence',
+    "%s is isolated in sentences and lists",
     (name) => {
       expect(english.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(
         `\u2068${name}\u2069 (J-1)`,
@@ -20,7 +20,7 @@ describe('a name that is written from right to left', () => {
     },
   );
 
-  it('is plain again where words are looked for, and was never anything else for programs', () => {
+  it("can be stripped of isolates, and has none in API text", () => {
     expect(withoutIsolates(english.all(['שלום', 'B']))).toBe('שלום and B');
     expect(ENGLISH.all(['שלום', 'B'])).toBe('שלום and B');
     expect(ENGLISH.t('desktop.notices.finishedText', { file: 'שלום', job: 'J-1' })).toBe('שלום (J-1)');
@@ -28,7 +28,7 @@ describe('a name that is written from right to left', () => {
 });
 
 it.each(['Ada', '李雷', '🦊 fox', '<b>&"', '{{x}} $t(quit)', ''])(
-  'any other name is as it was: %s',
+  "leaves other names unchanged: %s",
   (name) => {
     expect(isolated(name)).toBe(name);
     expect(english.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(`${name} (J-1)`);
@@ -41,4 +41,4 @@ it.each([
   ['\u2068a \u2068b\u2069\u2069 c', true],
   ['a\u2069\u2068b', false],
   ['\u2068a', false],
-])('%j is whole: %s', (text, whole) => expect(areIsolatesWhole(text)).toBe(whole));
+])("areIsolatesBalanced(%j) is %s", (text, whole) => expect(areIsolatesWhole(text)).toBe(whole));

@@ -1,18 +1,18 @@
-/** The languages that PrintRaft speaks, and which of them somebody gets. Pure. */
+/** Supported languages and locale negotiation. */
 
 export const LANGUAGES = ['en', 'de'] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** What somebody chose: a language, or that of their system. */
+/** The user's setting: a language, or the system default. */
 export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
 export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
 
-/** A language, and the place by whose habits numbers and dates are written: `en`, `en-GB`, `de-AT`. */
+/** A catalogue language, and the locale for numbers and dates: `en`, `en-GB`, `de-AT`. */
 export type Speech = Readonly<{ language: Language; locale: string }>;
 
 /**
- * What is spoken to somebody.
- * @param preferred BCP 47 tags, the dearest first, as a browser or a desktop lists them
+ * Picks the language and locale for a user.
+ * @param preferred the browser's or system's BCP 47 tags, in order of preference
  */
 export function speechFor(choice: LanguageChoice, preferred: readonly string[]): Speech {
   const own = preferred.flatMap((tag) => {
@@ -31,5 +31,5 @@ function isLocale(tag: string): boolean {
   }
 }
 
-/** The texts of an area in another language: the same keys, other words. */
+/** A catalogue section with the same keys as `T`, in another language. */
 export type Translation<T> = { readonly [K in keyof T]: T[K] extends string ? string : Translation<T[K]> };

@@ -1,4 +1,4 @@
-/** What a window says stands in the catalogue: no module of a page or of the app around it makes a sentence itself. */
+/** Checks that user-facing text comes from the catalogue and is not hard-coded. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import ts from 'typescript';
@@ -6,17 +6,17 @@ import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
 const ROOMS = ['renderer', 'electron/desktop', 'shared/contract', 'shared/transfer'];
-/** Read by whoever helps, or by programs, never in a window: English everywhere. */
+/** Text for support staff or API clients, which is always English. */
 const ENGLISH_ON_PURPOSE = new Set(['electron/desktop/diagnosis.ts', 'shared/contract/imports.ts']);
-/** The name of a column, as tables of others have it. */
+/** A CSV header alias. */
 const NAMES = new Set(['price per spool']);
-/** Where what is said goes to the log, or is a fault of the program, or describes the API: not to a window. */
+/** Log lines, internal errors and API descriptions never reach the UI. */
 const LOGGED = /(^|[.#])(log|breach|fault|meta)$/;
 const FAULTS = /(Error|Failure)$/;
-/** So the schemas complain, whose words for windows `shape-flaws.ts` and the forms have. */
+/** Schema messages, which `schema-issues.ts` and the forms translate for the UI. */
 const COMPLAINT = /^must /;
 
-/** Three words in a row, as style sheets and keys have none. */
+/** Three consecutive words, which do not occur in CSS or keys. */
 const SENTENCE = /(^|[^\w-])[A-Za-z][a-z]+ [a-z]{2,} [a-z]{2,}/;
 
 function sourcesOf(directory: string): readonly string[] {
@@ -26,10 +26,10 @@ function sourcesOf(directory: string): readonly string[] {
     .filter((path) => !path.includes('/testing/') && !ENGLISH_ON_PURPOSE.has(path));
 }
 
-/** Texts of a module that look like sentences and are said. */
+/** Returns a module's literals that look like user-facing sentences. */
 function saidIn(path: string): readonly string[] {
   const text = readFileSync(join(ROOT, path), 'utf8');
-  // Parsing takes its time: most modules have not three words in a row but in comments and code.
+  // Parsing is slow, so skip files that cannot match.
   if (!SENTENCE.test(text)) return [];
   const found: string[] = [];
   const visit = (node: ts.Node) => {
@@ -54,33 +54,33 @@ function textOf(node: ts.Node): string | null {
   return [node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join('…');
 }
 
-it.each(ROOMS)('no sentence is made in %s', (room) => {
+it.each(ROOMS)("has no hard-coded sentences in %s", (room) => {
   const paths = sourcesOf(room);
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.flatMap(saidIn)).toEqual([]);
 });
 
-/** Faults of the program, which nobody could do anything about, and what only logs tell: as they are. */
+/** Internal errors and log-only messages, which need no translation. */
 const INVARIANTS = [
   'A snapshot record holds a line break.',
   'The log ends at …: nothing can follow at ….',
   'The entries to append from … on are not in sequence.',
-  'These links were stopped already.',
-  // For the logs of the two ends of a link.
+  'The transport has already been stopped.',
+  // Logged by both ends of a peer connection.
   'its records are a copy, and the original has run since',
-  'An authority of generation … cannot follow from its parent.',
-  'A certificate could not be made.',
-  'A certificate could not be made: that is no key.',
+  'An authority of generation … must directly follow its parent.',
+  'Could not create a certificate.',
+  'Could not create a certificate: invalid private key.',
 ];
 
-/** What a workstation says to whoever sits there: errors that are told, and answers. */
+/** Properties that carry user-facing text in errors and responses. */
 const ANSWERS = new Set(['sentence', 'why', 'what']);
 
-it('no workstation tells what is in its way, or refuses, in a sentence of its own', () => {
+it("has no hard-coded user-facing errors or refusals in the main process", () => {
   const paths = sourcesOf('electron').filter((path) => !/^electron\/(cli|desktop|raft)\//.test(path));
   const sources = paths.map((path) => readFileSync(join(ROOT, path), 'utf8'));
-  const told = new Set(['Troubled']);
-  // A class that extends one of them is one of them, wherever it stands.
+  const told = new Set(['SystemError']);
+  // Collect subclasses transitively across all files.
   for (let before = 0; before < told.size;) {
     before = told.size;
     for (const source of sources)

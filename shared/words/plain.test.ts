@@ -1,11 +1,11 @@
-/** Nobody meets the words of what is under the shop, except under Details, where those look who know them. */
+/** The UI must not use Raft jargon, except in the Shop screen's Details section. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from './catalogue.ts';
 import { LANGUAGES } from './language.ts';
 
 type Texts = { readonly [key: string]: string | Texts };
 
-/** Every text with its key, but for those under Details on the screen of the shop. */
+/** Flattens a catalogue to key and text pairs, skipping `shop.details`. */
 function textsOf(texts: Texts, path = ''): readonly (readonly [string, string])[] {
   return Object.entries(texts).flatMap(([key, value]): readonly (readonly [string, string])[] => {
     const own = `${path}${key}`;
@@ -19,11 +19,11 @@ const WORDS = {
   de: 'raft|leader|follower|quorum|mehrheit|mehrheiten|anführer|term|commit|committed|replik|replika|repliken|replikat|repliziert|cluster|knoten|wahl|stimmberechtigte?r?|schnappschuss',
 } as const;
 
-/** `--node` is a name, which whoever typed it knows. */
+/** Flags such as `--node` are allowed, since the user typed them. */
 const withoutFlags = (text: string) => text.replaceAll(/--[a-z-]+/g, '');
 
-it.each(LANGUAGES)('in %s people meet none of Raft’s words', (language) => {
-  // \b knows no umlauts.
+it.each(LANGUAGES)("the %s catalogue has no Raft jargon", (language) => {
+  // `\b` does not treat umlauts as letters.
   const said = new RegExp(`(?<![\\p{L}_])(${WORDS[language]})(?![\\p{L}_])`, 'iu');
   const found = textsOf(CATALOGUE[language]).filter(([, text]) => said.test(withoutFlags(text)));
   expect(found).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { speechFor } from './language.ts';
 import { createWords, ENGLISH } from './words.ts';
 
-describe('the language that somebody gets', () => {
+describe("resolveLocale", () => {
   it.each([
     ['system', ['de-AT', 'en'], 'de', 'de-AT'],
     ['system', ['fr-FR', 'en-GB', 'de'], 'en', 'en-GB'],
@@ -11,25 +11,25 @@ describe('the language that somebody gets', () => {
     ['de', ['en-US', 'de-CH'], 'de', 'de-CH'],
     ['de', ['en-US'], 'de', 'de'],
     ['en', ['DE', 'EN_broken'], 'en', 'en'],
-  ] as const)('for %s, with %j, is that', (choice, preferred, language, locale) => {
+  ] as const)("resolves setting %s with preferences %j", (choice, preferred, language, locale) => {
     expect(speechFor(choice, preferred)).toEqual({ language, locale });
   });
 });
 
-describe('a text', () => {
+describe("Translator", () => {
   const german = createWords({ language: 'de', locale: 'de-DE' });
 
-  it('is filled in as it is, whatever a name looks like', () => {
+  it("interpolates values literally", () => {
     for (const job of ['<b>J</b>', '{{printer}}', '$t(refusals.over)', 'a & b', '\u202eright', '🖨️']) {
       expect(ENGLISH.t('refusals.held', { job })).toBe(`${job} is on hold. Resume it first.`);
     }
   });
 
-  it('has the plural of its language', () => {
+  it("uses the plural rules of its language", () => {
     expect([1, 2].map((count) => german.t('units.days', { count }))).toEqual(['1 Tag', '2 Tage']);
   });
 
-  it('of one language is no other’s', () => {
+  it("is independent of translators for other languages", () => {
     expect(german.t('refusals.notUndoable')).not.toBe(ENGLISH.t('refusals.notUndoable'));
   });
 });

@@ -1,4 +1,4 @@
-/** A language to speak in: the catalogue's texts, and amounts and times as people read them there. */
+/** Catalogue lookup and formatters for one language and locale. */
 import { createInstance } from 'i18next';
 import type { TFunction } from 'i18next';
 import { CATALOGUE } from './catalogue.ts';
@@ -10,17 +10,17 @@ import type { Speech } from './language.ts';
 export type Words = Speech &
   Formats &
   Readonly<{
-    /** A text of the catalogue: `t('refusals.held', { job })`. */
+    /** Looks up a catalogue text: `t('refusals.held', { job })`. */
     t: TFunction;
   }>;
 
-/** @param inSentence makes a name, or whatever is filled in, fit to stand in a sentence */
+/** @param isolate prepares each interpolated value for embedding in a sentence */
 export function createWords({ language, locale }: Speech, inSentence = isolated): Words {
   const catalogue = createInstance({
     lng: language,
     fallbackLng: false,
     resources: { [language]: { translation: CATALOGUE[language] } },
-    // React and the desktop's own menus each escape for themselves.
+    // Replaces HTML escaping, which React and the native menus do not need.
     interpolation: { escapeValue: true, escape: inSentence },
     initAsync: false,
   });
@@ -28,5 +28,5 @@ export function createWords({ language, locale }: Speech, inSentence = isolated)
   return { language, locale, t: catalogue.t, ...createFormats(locale, catalogue.t, inSentence) };
 }
 
-/** What programs are told: REST and the command line speak English everywhere. */
+/** The translator for REST and the CLI, which always use English. */
 export const ENGLISH: Words = createWords({ language: 'en', locale: 'en' }, (text) => text);

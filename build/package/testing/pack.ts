@@ -1,4 +1,4 @@
-/** Packages for tests, made by `npm run dist` as anybody makes them, of the dist/ that the suite has built. */
+/** Runs `npm run dist` on the test suite's build. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,11 +9,10 @@ const DIST = fileURLToPath(new URL('../../dist.ts', import.meta.url));
 const PACK_MS = 180_000;
 
 export type Packed = Readonly<{
-  /** The folder of packages. */
+  /** Output directory. */
   output: string;
-  /** The folder of the unpacked app. */
+  /** Directory of the unpacked app. */
   app: string;
-  /** What was said on the way. */
   said: string;
   remove: () => Promise<void>;
 }>;
@@ -22,7 +21,7 @@ export type Packed = Readonly<{
 export async function pack(args: readonly string[]): Promise<Packed> {
   const output = await mkdtemp(join(tmpdir(), 'printraft-pack-'));
   const remove = () => rm(output, { recursive: true, force: true });
-  // Compressing 230 MB is dpkg-deb's matter, and takes it minutes.
+  // Skip compression, which takes dpkg-deb minutes.
   const env = { DPKG_DEB_COMPRESSOR_TYPE: 'none' };
   try {
     const command = ['--import', 'tsx', DIST, ...args, '--output', output];

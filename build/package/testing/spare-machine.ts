@@ -1,6 +1,6 @@
 /**
- * This machine a second time, to install things on: its files under an overlay in memory, seen by nobody else
- * and gone with the process that holds them. What was written to it can be listed exactly.
+ * A throwaway root file system for install tests: an in-memory overlay of / in a private mount namespace.
+ * Every change to it can be listed.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,7 @@ import { runQuietly } from '../../run-quietly.ts';
 
 const COMMAND_MS = 180_000;
 
-/** /tmp is the real one, so that tests and what they start there can hand each other files. */
+/** /tmp is shared with the host so that tests can exchange files with it. */
 const HOLD = `
 set -e
 mount --make-rprivate /
@@ -26,16 +26,16 @@ exec cat
 `;
 
 export type SpareMachine = Readonly<{
-  /** The command that runs `command` on it. */
+  /** Wraps `command` to run inside the overlay. */
   on: (command: readonly string[]) => readonly string[];
-  /** Runs a command on it to its end; answers its stdout. Rejects with what it said. */
+  /** Runs a command inside the overlay and returns its stdout. Rejects with its output. */
   run: (command: readonly string[]) => Promise<string>;
-  /** Every file, link and gap that is not as on this machine, and every new folder that is empty. */
+  /** Lists changed or deleted files and links, and new empty directories. */
   changes: () => Promise<readonly string[]>;
   remove: () => Promise<void>;
 }>;
 
-/** Rejects where the kernel makes no namespace or no overlay for this user. */
+/** Rejects if this user cannot create mount namespaces or overlays. */
 export async function spareMachine(): Promise<SpareMachine> {
   const place = await mkdtemp(join(tmpdir(), 'printraft-spare-'));
   const holder = spawn('unshare', ['-m', 'sh', '-c', HOLD, 'sh', place], { stdio: 'pipe' });
@@ -44,14 +44,14 @@ export async function spareMachine(): Promise<SpareMachine> {
   const ended = once(holder, 'exit');
   const isReady = await Promise.race([once(holder.stdout, 'data').then(() => true), ended.then(() => false)]);
   const remove = async () => {
-    // It waits for the end of its input; with it go its namespace and all that is mounted there.
+    // The holder exits on EOF, which releases its namespace and mounts.
     holder.stdin.end();
     await ended;
     await rm(place, { recursive: true, force: true });
   };
   if (!isReady) {
     await rm(place, { recursive: true, force: true });
-    throw new Error(`No second machine can be made here: ${said.trim()}`);
+    throw new Error(`Cannot create an overlay root: ${said.trim()}`);
   }
   const pid = String(holder.pid);
   const on = (command: readonly string[]) => [
@@ -80,7 +80,7 @@ async function leavesBelow(folder: string): Promise<readonly string[]> {
   const leaves = entries.flatMap((entry) => {
     const path = join(entry.parentPath, entry.name);
     const own = `/${relative(folder, path)}`;
-    // An overlay copies the folders in which something was written, and keeps them when it is gone.
+    // overlayfs copies up a written file's parent directories and keeps them after the file is deleted.
     const isSame = entry.isDirectory() && isFolder(own);
     return inner.has(path) || isSame ? [] : [own];
   });

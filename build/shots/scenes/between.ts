@@ -1,11 +1,11 @@
-/** What happens to messages between a page and its workstation, for scenes of trouble. */
+/** Intercepts WebSocket messages between a page and its workstation to simulate unusual states. */
 import type { Page, WebSocketRoute } from 'playwright-core';
 import { z } from 'zod';
 import { Health } from '../../../shared/contract/health.ts';
 import type { RequestName, Results } from '../../../shared/contract/protocol.ts';
 import type { Activity } from '../../../shared/domain/model.ts';
 
-/** Between page and workstation: changes or withholds messages. */
+/** Installs a proxy that can alter or drop messages. */
 export const between = (each: (route: WebSocketRoute, server: WebSocketRoute) => void) => (page: Page) =>
   page.routeWebSocket('**/console', (route) => each(route, route.connectToServer()));
 
@@ -15,7 +15,7 @@ export const withholdCommands = between((route, server) =>
   }),
 );
 
-/** Answers such requests in the place of the workstation, which never hears of them: other pictures are of the same shop. */
+/** Stubs a request. It never reaches the workstation, whose shop other scenes share. */
 export const answerFor = <R extends RequestName>(request: R, result: Results[R]) =>
   between((route, server) =>
     route.onMessage((message) => {
@@ -25,13 +25,12 @@ export const answerFor = <R extends RequestName>(request: R, result: Results[R])
     }),
   );
 
-/** Says that all went well, and does nothing. */
+/** Reports success for every command without running it. */
 export const acceptCommands = answerFor('execute', { ok: true, id: 'A1-1' });
 
-/** The id of a spool that a scene weighs. */
 const WEIGHED = 'S-0001';
 
-/** Says that it was weighed, and tells so as the one thing that was ever done; the records stay as they are. */
+/** Fakes a successful weighing and shows it as the only activity. No records change. */
 export const pretendWeighed = between((route, server) => {
   const weighed: Activity = {
     id: '1',
@@ -59,18 +58,18 @@ export const pretendWeighed = between((route, server) => {
 
 const ToldHealth = z.object({ push: z.literal('health'), body: Health });
 
-/** The workstation tells of the shop and of itself what it would tell after minutes, or among others. */
+/** Rewrites the workstation's health pushes. */
 export const tellHealth = (change: (health: Health) => Health) =>
   between((route, server) =>
     server.onMessage((message) => {
-      // The records are many, and none of this one's business.
+      // Avoid parsing the many record messages.
       const text = String(message);
       const told = text.includes('"push":"health"') ? ToldHealth.safeParse(JSON.parse(text)).data : undefined;
       route.send(told === undefined ? message : JSON.stringify({ ...told, body: change(told.body) }));
     }),
   );
 
-/** The connection breaks once the records are there, and none comes after it. */
+/** Drops the connection after the initial load and refuses reconnects. */
 export const loseAfterLoading = async (page: Page) => {
   let connections = 0;
   await page.routeWebSocket('**/console', (route) => {
@@ -81,7 +80,7 @@ export const loseAfterLoading = async (page: Page) => {
     }
     route.connectToServer().onMessage((message) => {
       route.send(message);
-      // Not at once: what was sent right before a close would be lost with it.
+      // Closing immediately would lose the message just sent.
       if (String(message).includes('"done":true')) setTimeout(() => void route.close(), 500);
     });
   });

@@ -1,4 +1,4 @@
-/** Dialogs with what is done in them, and with what goes wrong there; each as it opens stands in `forms.ts`. */
+/** Dialogs in use and in error states. Their initial states are in `forms.ts`. */
 import { answerFor } from './between.ts';
 import { addSpool } from './forms.ts';
 import { INVITATION } from './membership.ts';
@@ -48,7 +48,7 @@ export const DIALOGS: readonly Scene[] = [
     name: 'dialog-invitation',
     stage: 'busy',
     screen: 'shop',
-    // Not the workstation's own: it would stand in the shop of every other scene.
+    // Stubbed, because a real invitation would appear in every other scene.
     before: answerFor('manage', { ok: true, invitation: INVITATION }),
     async act({ press, see }) {
       await press('Add a workstation');

@@ -1,17 +1,17 @@
-/** Every form as it opens. Whoever adds one to the desk is asked by the compiler for its scene. */
+/** Every form in its initial state. The type requires a scene for each form. */
 import type { OpenDialog } from '../../../renderer/store/desk.ts';
 import type { Stagehand } from '../stagehand.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
-/** By the screen's own button: each product has one of that name, too. */
+/** Scoped to the screen's actions, because each filament has a button with the same name. */
 export const addSpool = ({ page, say }: Stagehand) =>
   page
     .locator('.screen-actions')
     .getByRole('button', { name: say('Add spool') })
     .click();
 
-/** Those for many spools are opened from the bar that stands under a list with some of them selected. */
+/** Bulk forms open from the selection bar. */
 const withSelected = (name: string) => async (hands: Stagehand) => {
   await selectSpools(hands);
   await hands.press(name);
@@ -79,7 +79,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     act: menu('S-0005', 'Retire'),
   },
   'spool.load': {
-    // Where nothing was ever printed: no slot of the busy shop is empty.
+    // Uses the crowded stage because the busy one has no empty slot.
     name: 'dialog-load-slot',
     stage: 'crowded',
     screen: 'printers/P-01',
@@ -164,7 +164,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     act: menu('Office', 'Leave the shop…'),
   },
   'shop.enter': {
-    // No dialog: the page of a workstation without a shop, with what was typed there.
+    // This form is the onboarding page rather than a dialog.
     name: 'lobby-wrong',
     stage: 'shopless',
     screen: 'printers',

@@ -1,4 +1,4 @@
-/** Bringing a file in. */
+/** File import scenes. */
 import { exportShop } from '../../../shared/transfer/export.ts';
 import { shopOf } from '../../../shared/transfer/testing/shops.ts';
 import type { Stagehand } from '../stagehand.ts';
@@ -18,7 +18,7 @@ const PRINTERS = [
   ...Array.from({ length: 12 }, (_, n) => `A1-${n + 1},Bambu Lab,A1 mini,,0.4,white`),
 ];
 
-/** The export of a shop with so many spools, and a job that needs more than its spool was last weighed at. */
+/** Exports a shop with `count` spools and a job that needs more filament than its spool has left. */
 function exportOf(count: number): string {
   const full = { filament: { id: 'Teal' }, totalMg: 1_000_000, remainingMg: 1_000_000 };
   const shop = shopOf([

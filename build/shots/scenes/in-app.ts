@@ -1,4 +1,4 @@
-/** The page as the app's window: what only the app has is there, told by nobody but these lines. */
+/** Fakes the desktop bridge so that the page shows its desktop-only UI. */
 import type { Page } from 'playwright-core';
 import { type Bridge, BRIDGE } from '../../../shared/contract/bridge.ts';
 import { type DesktopTold, USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
@@ -19,7 +19,9 @@ export async function inApp(page: Page): Promise<void> {
   await page.addInitScript(pretendApp, { name: BRIDGE, told: TOLD });
 }
 
-/** Carries texts to the workstation as the app's preload does. Self-contained, since its source is sent into the page. */
+/**
+ * Forwards messages like the preload script. Must be self-contained because it is serialised into the page.
+ */
 function pretendApp({ name, told }: Readonly<{ name: string; told: DesktopTold }>): void {
   const socket = new WebSocket(`ws://${location.host}/console`);
   const opened = new Promise((resolve) => {
@@ -33,7 +35,7 @@ function pretendApp({ name, told }: Readonly<{ name: string; told: DesktopTold }
     },
     send(text) {
       const [, id] = /^\{"id":(\d+),"request":"desktop"/.exec(text) ?? [];
-      // The system speaks what the browser does.
+      // Use the browser's languages as the system languages.
       const result: DesktopTold = { ...told, languages: [...navigator.languages] };
       if (id === undefined) void opened.then(() => socket.send(text));
       else queueMicrotask(() => listener(JSON.stringify({ id: Number(id), result })));

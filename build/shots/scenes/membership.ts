@@ -1,4 +1,4 @@
-/** Who wants into the shop, and how far somebody is with getting in: told by the workstation, and true of nobody. */
+/** Join request and onboarding scenes, driven by faked health pushes. */
 import { renderSVG } from 'uqr';
 import type { Lobby, Membership, NewInvitation } from '../../../shared/contract/membership.ts';
 import { memberSaid } from '../../../shared/contract/membership-words.ts';
@@ -17,10 +17,10 @@ const lobby = (told: Partial<Lobby>) =>
 const membership = (told: Partial<Membership>) =>
   tellHealth((health) => ({ ...health, membership: health.membership && { ...health.membership, ...told } }));
 
-/** Something is in the way of being found. */
+/** Peers cannot reach this workstation. */
 const unreachable = tellHealth((health) => ({ ...health, findings: [{ code: 'unreachable', port: 7100 }] }));
 
-/** Told while that computer is always on. */
+/** Marks this workstation as always on. */
 const pinned = tellHealth((health) => ({
   ...health,
   members: health.members.map((member) => ({ ...member, pinned: member.self })),

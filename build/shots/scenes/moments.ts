@@ -1,4 +1,4 @@
-/** Moments that pass, and troubles. */
+/** Transient and error states. */
 import { between, loseAfterLoading, pretendWeighed, tellHealth, withholdCommands } from './between.ts';
 import { newJob } from './new-job.ts';
 import type { Scene } from './scene.ts';
@@ -115,7 +115,7 @@ export const MOMENTS: readonly Scene[] = [
     before: between((route, server) =>
       server.onMessage((message) => route.send(String(message).replace('"protocol":1', '"protocol":99'))),
     ),
-    // Also the way out of it.
+    // Wait for the recovery button too.
     act: ({ see }) => see('.waiting button'),
   },
   {

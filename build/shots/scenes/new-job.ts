@@ -1,6 +1,6 @@
 import type { Stagehand } from '../stagehand.ts';
 
-/** Sends the form of a new job of so many grams: 250 are more than its spool has. */
+/** Submits the new job form. 250 g exceeds what the selected spool holds. */
 export const newJob = async (hands: Stagehand, grams: string) => {
   const { press, field } = hands;
   await press('New job');

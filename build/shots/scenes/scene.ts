@@ -1,20 +1,20 @@
-/** What a picture is taken of: which shop, where in it, and what is done there before. */
+/** A scene defines a screenshot: a shop, a route and the steps to run first. */
 import type { Page } from 'playwright-core';
 import type { Stagehand } from '../stagehand.ts';
 
-/** Which shop the page is opened on. */
+/** The shop fixture that a scene runs against. */
 export type Stage = 'busy' | 'readingOnly' | 'empty' | 'crowded' | 'shopless' | 'day';
 
 export type Scene = Readonly<{
   name: string;
   stage: Stage;
-  /** What the address says after `#/`. */
+  /** The route after `#/`. */
   screen: string;
-  /** Before the page is opened. */
+  /** Runs before navigation. */
   before?: (page: Page) => Promise<void>;
-  /** From the opened page to what is to be seen. */
+  /** Drives the page to the state to capture. */
   act?: (hands: Stagehand) => Promise<void>;
-  /** Whether, in wide windows, more than the window's height is wanted. */
+  /** Capture the full page height in wide windows. */
   whole?: boolean;
 }>;
 

@@ -1,4 +1,4 @@
-/** The screens, filled, empty and crowded. */
+/** Each screen with typical, empty and large data sets. */
 import { inApp } from './in-app.ts';
 import { press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
@@ -56,7 +56,7 @@ export const EMPTY: readonly Scene[] = [
   { name: 'no-shop', stage: 'shopless', screen: 'printers' },
 ];
 
-/** As much as a large shop has, with names as long and as strange as people make them. */
+/** A large shop with long and unusual names. */
 export const CROWDED: readonly Scene[] = [
   { name: 'crowded-printers', stage: 'crowded', screen: 'printers' },
   { name: 'crowded-printer-page', stage: 'crowded', screen: 'printers/P-01' },

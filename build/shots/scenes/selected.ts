@@ -1,6 +1,6 @@
 import type { Stagehand } from '../stagehand.ts';
 
-/** Shows all spools as a list and selects its first three. */
+/** Switches to the spool list and selects the first three rows. */
 export async function selectSpools({ press, page }: Stagehand): Promise<void> {
   await press('All spools');
   const boxes = page.locator('.spool-table tbody').getByRole('checkbox');

@@ -1,4 +1,4 @@
-/** A shop under load, what is done to it, and what it shows when that is over. */
+/** Runs a shop under load, injects faults and verifies the final state. */
 import { onTestFinished } from 'vitest';
 import { type Load, startLoad } from '../../testing/load/load.ts';
 import { shownBy } from '../../testing/load/shown.ts';
@@ -8,13 +8,13 @@ import { type ShopOptions, type ShopProcesses, startShop } from '../../testing/s
 export type Scene = Readonly<{
   shop: ShopProcesses;
   load: Load;
-  /** Does something to the shop and waits until all workstations have a leader and take writes again. */
+  /** Injects a fault, then waits until all workstations have a leader and accept writes again. */
   disturb(act: () => Promise<void>): Promise<void>;
-  /** Ends the load; resolves with everything that went wrong, in words. */
+  /** Stops the load and resolves with a description of each violation. */
   conclude(): Promise<string[]>;
 }>;
 
-/** Three workstations, 16 writers, 4 readers; removed when the test is finished. */
+/** Starts three workstations, 16 writers and 4 readers. Cleans up when the test finishes. */
 export async function openScene(options: ShopOptions = {}): Promise<Scene> {
   const shop = await startShop(options);
   onTestFinished(() => shop.stopAll());

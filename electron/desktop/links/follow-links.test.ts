@@ -15,7 +15,7 @@ function follow(...argv: string[]) {
   return { links, shown, said };
 }
 
-it('the link of this start is shown, and so is that of another', () => {
+it("opens links from the initial launch and from later instances", () => {
   const { links, shown, said } = follow('printraft', LINK);
   expect(links.take(['printraft', '--hidden'])).toBe(false);
   expect(links.take(['printraft', LINK])).toBe(true);
@@ -24,7 +24,7 @@ it('the link of this start is shown, and so is that of another', () => {
   expect(said).toEqual([]);
 });
 
-it('rubbish is dropped with one short line, in which nothing of it stands', () => {
+it("ignores an invalid link and logs only its length", () => {
   const { shown, said } = follow('printraft', `printraft://join/PR1-${'SECRET'.repeat(5_000)}`);
   expect(shown).toEqual([]);
   expect(said).toEqual(['Ignored an unrecognised link of 30021 characters.']);

@@ -1,28 +1,30 @@
-/** Takes the links that the system hands over, now and later: each is judged here and shown, never obeyed. */
+/** Validates deep links from the OS. A link only opens a screen; it never triggers an action. */
 import type { Logger } from '../../logging/logger.ts';
 import { linkIn, pageOfLink } from './join-link.ts';
 
 export type LinksOptions = Readonly<{
-  /** This start's own arguments. */
+  /** Command-line arguments of this process. */
   argv: readonly string[];
-  /** Shows that address of the page, in the window, before somebody. */
+  /** Shows the window at the given route. */
   show: (address: string) => void;
   log: Logger;
 }>;
 
 export type Links = Readonly<{
-  /** Whether arguments (of a second start) had a link; a good one is shown. */
+  /**
+   * Opens the link in a second instance's arguments if it is valid. Returns whether there was a link at all.
+   */
   take: (argv: readonly string[]) => boolean;
-  /** One that the system hands over by itself (macOS). */
+  /** Opens a link that the OS delivers directly (macOS). */
   open: (link: string) => void;
 }>;
 
-/** @returns takes further ones; that of this start is shown at once */
+/** Opens any link in `argv` immediately and returns a handler for later ones. */
 export function followLinks({ argv, show, log }: LinksOptions): Links {
   const open = (link: string) => {
     const address = pageOfLink(link);
     if (address !== null) show(address);
-    // Not a letter of it: it may be an invitation that somebody mistyped.
+    // Never log the content: it may be a mistyped invitation.
     else log.warn(`Ignored an unrecognised link of ${link.length} characters.`);
   };
   const take = (given: readonly string[]) => {

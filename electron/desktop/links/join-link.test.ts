@@ -5,11 +5,11 @@ import { linkIn, pageOfLink } from './join-link.ts';
 
 const INVITATION = 'PR1-0K3ZQ-7XW2M-0000A';
 
-describe('a link', () => {
+describe("routeForLink", () => {
   it.each([
     [`printraft://join/${INVITATION}`, `#/join/${INVITATION}`],
     [`PrintRaft://Join/${INVITATION.toLowerCase()}/`, `#/join/${INVITATION.toLowerCase()}`],
-  ])('%s leads to where one can join', (link, page) => {
+  ])("maps %s to the join route", (link, page) => {
     expect(pageOfLink(link)).toBe(page);
     expect(PageAddress.parse(page)).toBe(page);
   });
@@ -29,9 +29,9 @@ describe('a link', () => {
     `printraft://join/PR1-${'A'.repeat(4_096)}`,
     'printraft://join/PR1-<script>',
     '--no-sandbox',
-  ])('%s leads nowhere', (link) => expect(pageOfLink(link)).toBeNull());
+  ])("rejects %s", (link) => expect(pageOfLink(link)).toBeNull());
 
-  it('leads to an address of the page or nowhere, whatever is in it', () => {
+  it("returns a safe route or null for any input", () => {
     const rest = fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^PR1[-0-9A-Z/.?#%]{0,40}$/));
     fc.assert(
       fc.property(rest, (text) => {
@@ -46,4 +46,4 @@ it.each([
   [['printraft', '--hidden'], null],
   [['printraft', 'printraft://join/x', '--allow-file-access'], 'printraft://join/x'],
   [['electron', 'app', '--data', 'd', 'printraft:rubbish'], 'printraft:rubbish'],
-])('of the arguments %o the link is %o', (argv, link) => expect(linkIn(argv)).toBe(link));
+])("findDeepLink(%o) returns %o", (argv, link) => expect(linkIn(argv)).toBe(link));

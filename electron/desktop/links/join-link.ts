@@ -1,26 +1,27 @@
-/** Links that the system hands to the app: `printraft://join/INVITATION`, and nothing else. Pure. */
+/** Parses the only supported deep link, `printraft://join/INVITATION`. */
 import { z } from 'zod';
 
-/** Of the links that the system hands to this program. */
 export const LINK_SCHEME = 'printraft';
 
-/** As `joinWith` of the contract takes it: longer than any invitation. */
+/** Same limit as the contract's `joinWith`; longer than any invitation. */
 const MAX_LENGTH = 4_096;
 
-/** An invitation's letters and what separates them; whether it is a good one the workstation says. */
+/** Checks only the character set. The workstation validates the invitation itself. */
 const JoinLink = z
   .string()
   .max(MAX_LENGTH)
   .regex(/^printraft:\/\/join\/PR\d[0-9A-Z-]+\/?$/i)
   .transform((link) => link.slice(`${LINK_SCHEME}://join/`.length).replace(/\/$/, ''));
 
-/** The address of the page that offers to join; null for anything that is no such link. */
+/** Returns the UI route for a join link, or null for anything else. */
 export function pageOfLink(link: string): string | null {
   const { data } = JoinLink.safeParse(link);
   return data === undefined ? null : `#/join/${data}`;
 }
 
-/** The link among a program's arguments, if there is one. Systems append it, Chromium moves its switches. */
+/**
+ * Finds a deep link in the arguments. Its position varies: the OS appends it, but Chromium reorders switches.
+ */
 export function linkIn(argv: readonly string[]): string | null {
   return argv.findLast((argument) => /^printraft:/i.test(argument)) ?? null;
 }

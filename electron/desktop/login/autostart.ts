@@ -1,6 +1,6 @@
 /**
- * Start at login as Linux desktops have it (XDG Desktop Application Autostart Specification): an entry in the user's
- * own folder, which hides the one that a package has put there for everybody.
+ * Start at login on Linux (XDG Desktop Application Autostart Specification). A per-user entry overrides the
+ * system-wide one installed by a package.
  */
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
@@ -16,7 +16,7 @@ export type AutostartOptions = Readonly<{
   command: readonly string[];
 }>;
 
-/** The entries of that name, the user's own first: the first that is there counts. */
+/** Returns the possible entry paths in order of precedence, starting with the user's. */
 export function entriesOf({ env, home }: Pick<AutostartOptions, 'env' | 'home'>): readonly string[] {
   const own = env.XDG_CONFIG_HOME ?? '';
   const common = (env.XDG_CONFIG_DIRS ?? '').split(':').filter(isAbsolute);
@@ -38,14 +38,14 @@ export function autostart(options: AutostartOptions): Login {
     },
     async set(on) {
       const byPackage = await isCommon();
-      // What the package has put there does, or there is nothing to hide.
+      // No override is needed if the system-wide state already matches.
       if (on === byPackage) await rm(own, { force: true });
       else await write(own, entry(on ? options.command : []));
     },
   };
 }
 
-/** @param command empty where nothing is to be started, whatever the package's entry says */
+/** @param command empty to disable autostart, overriding the package's entry */
 function entry(command: readonly string[]): string {
   const lines = ['[Desktop Entry]', 'Type=Application', 'Name=PrintRaft'];
   const how =
@@ -59,14 +59,13 @@ function entry(command: readonly string[]): string {
   return [...lines, ...how, ''].join('\n');
 }
 
-/** One argument of `Exec` (Desktop Entry Specification): quoted, then escaped as every value is. */
+/** Quotes an `Exec` argument, then applies general value escaping (Desktop Entry Specification). */
 function quoted(argument: string): string {
   const safe = argument.replaceAll('%', '%%');
   if (/^[\w%./:=@+-]+$/.test(safe)) return safe;
   return `"${safe.replace(/["`$\\]/g, '\\$&').replaceAll('\\', '\\\\')}"`;
 }
 
-/** Whether a desktop starts what an entry says. */
 function starts(text: string): boolean {
   return /^Exec=/m.test(text) && !/^(Hidden=true|X-GNOME-Autostart-enabled=false)\s*$/m.test(text);
 }

@@ -28,14 +28,14 @@ describe('on Linux', () => {
     await writeFile(common, await readFile('build/package/autostart.desktop', 'utf8'));
   };
 
-  it('entries are looked for where the specification says', () => {
+  it("looks for entries in the XDG locations", () => {
     expect(entriesOf({ env: { XDG_CONFIG_HOME: 'relative' }, home: '/home/ada' })).toEqual([
       '/home/ada/.config/autostart/printraft.desktop',
       '/etc/xdg/autostart/printraft.desktop',
     ]);
   });
 
-  it('a program that was only unpacked starts once it is switched on, in the tray, and not afterwards', async () => {
+  it("adds and removes a user entry that starts an unpackaged app in the tray", async () => {
     const program = login('/opt/Print "Raft"/100%/printraft', '--data', '/srv/shop');
     expect(await isOn(program)).toBe(false);
     await program.set(true);
@@ -48,7 +48,7 @@ describe('on Linux', () => {
     await expect(own()).rejects.toThrow(/ENOENT/);
   });
 
-  it('one that a package starts for everybody is hidden for this user, and shown again', async () => {
+  it("overrides a system-wide entry for the user and restores it", async () => {
     await install();
     const program = login('/usr/bin/printraft');
     expect(await isOn(program)).toBe(true);
@@ -60,7 +60,7 @@ describe('on Linux', () => {
     await expect(own()).rejects.toThrow(/ENOENT/);
   });
 
-  it('what cannot be written is an error', async () => {
+  it("rejects if the entry cannot be written", async () => {
     await writeFile(join(folder, 'own'), 'in the way');
     await expect(login('/usr/bin/printraft').set(true)).rejects.toThrow(/ENOTDIR|EEXIST/);
   });
@@ -72,7 +72,7 @@ describe('on Windows', () => {
     setLoginItemSettings: vi.fn(),
   });
 
-  it('what the installer has set for everybody is shown as it is, and left to the system', async () => {
+  it("reports the machine-wide entry from the installer as read-only", async () => {
     const common = { launchItems: [{ scope: 'machine', enabled: true }] };
     const german = createWords({ language: 'de', locale: 'de' });
     const told = await systemLogin(kit(common), 'win32').look(german);
@@ -80,7 +80,7 @@ describe('on Windows', () => {
     expect(told.sentence).toMatch(/alle/);
   });
 
-  it('without an installer each user sets it, and it starts in the tray', async () => {
+  it("registers a per-user entry that starts in the tray if there is no machine-wide one", async () => {
     const own = kit({ launchItems: [] });
     const login = systemLogin(own, 'win32');
     expect(await login.look(ENGLISH)).toEqual({ on: false, fixed: false, sentence: null });
@@ -89,7 +89,7 @@ describe('on Windows', () => {
   });
 });
 
-it('on macOS it says where consent is waited for', async () => {
+it("reports pending approval on macOS", async () => {
   const kit = {
     getLoginItemSettings: () => ({ openAtLogin: false, status: 'requires-approval' }),
     setLoginItemSettings: vi.fn(),
@@ -99,7 +99,7 @@ it('on macOS it says where consent is waited for', async () => {
   expect(told.sentence).toContain('Login Items');
 });
 
-it('run from its sources there is nothing to start, and that is said', async () => {
+it("is unavailable when running from source", async () => {
   expect(await noLogin.look(ENGLISH)).toMatchObject({ on: false, fixed: true });
   await expect(noLogin.set(true)).rejects.toThrow();
 });

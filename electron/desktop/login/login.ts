@@ -1,19 +1,19 @@
-/** Whether the app starts at login: asked of the system each time, since others can change it too. */
+/** Start at login. The state is always read from the OS, because it can be changed outside the app. */
 import type { StartAtLogin } from '../../../shared/contract/desktop.ts';
 import type { Words } from '../../../shared/words/words.ts';
 
-/** How a system starts programs at login. */
+/** A platform's start-at-login mechanism. */
 export type Login = Readonly<{
   look: (words: Words) => Promise<StartAtLogin>;
-  /** Rejects with what the system said. */
+  /** Rejects with the OS error. */
   set: (on: boolean) => Promise<void>;
 }>;
 
-/** It starts in the tray. */
+/** Starts the app in the tray. */
 export const HIDDEN = '--hidden';
 
-/** Of an app that is run from its sources: there is no program to start. */
+/** Used when running from source, where there is no executable to register. */
 export const noLogin: Login = {
   look: ({ t }) => Promise.resolve({ on: false, fixed: true, sentence: t('settings.login.sources') }),
-  set: () => Promise.reject(new Error('It is run from its sources.')),
+  set: () => Promise.reject(new Error('Start at login is unavailable when running from source.')),
 };

@@ -1,16 +1,16 @@
-/** Start at login as Windows and macOS have it, through Electron. */
+/** Start at login on Windows and macOS, using Electron's login item API. */
 import { HIDDEN, type Login } from './login.ts';
 
 type LoginItems = Readonly<{
   openAtLogin: boolean;
-  /** macOS. */
+  /** macOS only. */
   status?: string;
-  /** Windows; whether what starts with any arguments will start. */
+  /** Windows only. Whether the executable starts at login with any arguments. */
   executableWillLaunchAtLogin?: boolean;
   launchItems?: readonly Readonly<{ scope: string; enabled: boolean }>[];
 }>;
 
-/** What is used of Electron's `app`, handed in. */
+/** The subset of Electron's `app` that is used here. */
 export type LoginKit = Readonly<{
   getLoginItemSettings: (options?: { args?: string[] }) => LoginItems;
   setLoginItemSettings: (settings: { openAtLogin: boolean; args?: string[] }) => void;
@@ -26,7 +26,7 @@ export function systemLogin(kit: LoginKit, platform: NodeJS.Platform): Login {
         return Promise.resolve({ on: openAtLogin, fixed: false, sentence });
       }
       const items = kit.getLoginItemSettings({ args });
-      // The installer's, for everybody at this computer: only Windows itself lets each of them switch it off.
+      // Users can disable the installer's machine-wide entry only in Windows itself.
       const common = items.launchItems?.find(({ scope }) => scope === 'machine');
       if (common === undefined)
         return Promise.resolve({ on: items.openAtLogin, fixed: false, sentence: null });

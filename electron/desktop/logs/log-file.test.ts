@@ -15,7 +15,7 @@ const record = (message: string) => ({ time: '2026-11-28T22:25:24.123Z', level: 
 const logs = () => join(folder, 'logs');
 const read = (name: string) => readFile(join(logs(), name), 'utf8');
 
-it('each sentence is a line with its time, after those of an earlier start', async () => {
+it("appends one timestamped line per record, across restarts", async () => {
   for (const sentence of ['It began.', 'It went on,\n  and on.']) {
     const log = createLogFile(logs());
     log.write(record(sentence));
@@ -26,7 +26,7 @@ it('each sentence is a line with its time, after those of an earlier start', asy
   );
 });
 
-it('it never takes more room than a few files of bounded size; the newest lines stay', async () => {
+it("rotates within the size and file limits, keeping the newest lines", async () => {
   const log = createLogFile(logs(), { fileBytes: 1_000, files: 3 });
   for (let n = 0; n < 200; n += 1) log.write(record(`Line ${n}`));
   await log.written();
@@ -38,7 +38,7 @@ it('it never takes more room than a few files of bounded size; the newest lines 
   expect(await log.tail(30)).toHaveLength(30);
 });
 
-it('secrets are not in it, and only its user reads it', async () => {
+it("redacts secrets and restricts the file to its owner", async () => {
   const log = createLogFile(logs());
   const invitation = `PR1-${Array.from({ length: 12 }, () => '0K3ZQ').join('-')}`;
   log.write(record(`Refused: ${invitation}.`));
@@ -47,7 +47,7 @@ it('secrets are not in it, and only its user reads it', async () => {
   expect((await stat(join(logs(), 'printraft.log'))).mode & 0o077).toBe(0);
 });
 
-it('where it cannot be written nothing happens, until it can be', async () => {
+it("drops lines while the file is unwritable, then recovers", async () => {
   await writeFile(logs(), 'in the way');
   const log = createLogFile(logs());
   log.write(record('Lost.'));
@@ -59,7 +59,7 @@ it('where it cannot be written nothing happens, until it can be', async () => {
   expect(await read('printraft.log')).toMatch(/ Kept\.\n$/);
 });
 
-it('before an end what waits is written at once, and once only', async () => {
+it("flushes queued lines synchronously and only once", async () => {
   const log = createLogFile(logs());
   log.write(record('The last.'));
   log.flush();
@@ -68,7 +68,7 @@ it('before an end what waits is written at once, and once only', async () => {
   expect(await log.tail(5)).toHaveLength(1);
 });
 
-it('of more lines than may wait for the disk the newest stay', async () => {
+it("keeps the newest lines when the queue overflows", async () => {
   const log = createLogFile(logs());
   for (let n = 1; n <= 1_500; n += 1) log.write(record(`Line ${n}`));
   log.flush();

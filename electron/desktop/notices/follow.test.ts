@@ -20,11 +20,11 @@ function follow(workstation: FakeWorkstation) {
   return { titles, window, stop };
 }
 
-describe('notifications of a workstation', () => {
+describe("watchNotifications", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it('come of what changes, when it is due and not before', () => {
+  it("notifies of changes only once they are due", () => {
     const workstation = new FakeWorkstation();
     workstation.commit(jobIs('J-1', 'Running'), spoolHas('S-1', 500_000));
     const { titles } = follow(workstation);
@@ -40,7 +40,7 @@ describe('notifications of a workstation', () => {
     expect(titles.slice(2)).toEqual(['Read-only', 'Changes can be saved again']);
   });
 
-  it('say nothing of how things were when the app started, nor of records replaced as a whole', () => {
+  it("ignores the initial state and snapshots", () => {
     const workstation = new FakeWorkstation(readingOnly);
     workstation.commit(jobIs('J-1', 'Done'), jobIs('J-2', 'Running'), spoolHas('S-1', 1));
     const { titles } = follow(workstation);
@@ -51,7 +51,7 @@ describe('notifications of a workstation', () => {
     expect(titles).toEqual([]);
   });
 
-  it('are spared to somebody who has the window before them, and not made up for later', () => {
+  it("discards notifications while the window has focus", () => {
     const workstation = new FakeWorkstation();
     const { titles, window } = follow(workstation);
     window.isWatched = true;
@@ -66,7 +66,7 @@ describe('notifications of a workstation', () => {
     expect(titles).toEqual(['Changes can be saved again']);
   });
 
-  it('speak the language that was chosen last', () => {
+  it("uses the current language", () => {
     const workstation = new FakeWorkstation();
     const { titles, window } = follow(workstation);
     workstation.becomes(readingOnly);
@@ -75,7 +75,7 @@ describe('notifications of a workstation', () => {
     expect(titles).toEqual(['Schreibgeschützt']);
   });
 
-  it('are told of the kinds that somebody wants to hear of, from the next one on', () => {
+  it("applies notification settings as soon as they change", () => {
     const workstation = new FakeWorkstation();
     const { titles, window } = follow(workstation);
     window.unwanted.add('finished').add('majority');
@@ -91,7 +91,7 @@ describe('notifications of a workstation', () => {
     expect(titles.slice(1).sort()).toEqual(['Changes can be saved again', 'Print finished']);
   });
 
-  it('count in a summary what is wanted, and sum up only where that is wanted', () => {
+  it("excludes disabled kinds from summaries and honours the summary setting", () => {
     const workstation = new FakeWorkstation();
     const { titles, window } = follow(workstation);
     const burst = () => {
@@ -108,7 +108,7 @@ describe('notifications of a workstation', () => {
     expect(titles).toEqual(['Spool running low']);
   });
 
-  it('end with it, those that were due too', () => {
+  it("cancels pending notifications when stopped", () => {
     const workstation = new FakeWorkstation();
     const { titles, stop } = follow(workstation);
     workstation.commit(jobIs('J-1', 'Running'), jobIs('J-1', 'Done'));

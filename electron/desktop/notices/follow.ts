@@ -1,4 +1,4 @@
-/** Tells somebody who is not looking what the rules find worth telling. */
+/** Feeds workstation changes to the notification rules and shows the results. */
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Words } from '../../../shared/words/words.ts';
 import type { Workstation } from '../../workstation-interface.ts';
@@ -7,14 +7,14 @@ import { noticeText, type NoticeText } from './texts.ts';
 
 export type NoticeOptions = Readonly<{
   notify: (text: NoticeText) => void;
-  /** Somebody has the window before them, which shows all of it. */
+  /** Notifications are suppressed while the window has focus. */
   isWatched: () => boolean;
   words: () => Words;
-  /** Whether somebody wants to be told of that kind, asked each time. */
+  /** Checked for each notification. */
   wanted: (kind: NoticeKind) => boolean;
 }>;
 
-/** Nothing is told of how things are now, only of what changes from here on. Returns how to stop. */
+/** Notifies of future changes only, not of the current state. Returns a function that stops watching. */
 export function followNotices(
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,
   { notify, isWatched, words, wanted }: NoticeOptions,

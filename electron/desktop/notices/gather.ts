@@ -1,15 +1,15 @@
-/** Notices of records that come together are told together: a burst becomes one. */
+/** Batches record notifications, so that a burst becomes one summary. */
 import type { Notice, RecordNotice } from './notice.ts';
 
-/** Told once nothing came for this long … */
+/** A batch is due after this long without additions. */
 const QUIET_MS = 1_500;
-/** … or this long after the first, if it does not end. */
+/** Maximum delay after the first notification in a batch. */
 const LONGEST_MS = 15_000;
-/** More than this in one burst become a summary. */
+/** Larger batches become a summary. */
 const SEPARATELY = 3;
 
 export type Gathered = Readonly<{
-  /** The first few, as long as they might be told one by one. */
+  /** The first `MAX_INDIVIDUAL` notifications. */
   kept: readonly RecordNotice[];
   finished: number;
   low: number;
@@ -19,7 +19,7 @@ export type Gathered = Readonly<{
 
 export const NOTHING: Gathered = { kept: [], finished: 0, low: 0, first: 0, last: 0 };
 
-/** Times in milliseconds of one monotonic clock. */
+/** @param now monotonic time in ms */
 export function gather(gathered: Gathered, notices: readonly RecordNotice[], now: number): Gathered {
   if (notices.length === 0) return gathered;
   const low = notices.filter(({ kind }) => kind === 'low').length;
@@ -32,12 +32,12 @@ export function gather(gathered: Gathered, notices: readonly RecordNotice[], now
   };
 }
 
-/** When they are to be told; null: there are none. */
+/** Returns when the batch is due, or null if it is empty. */
 export function dueAt(gathered: Gathered): number | null {
   return isEmpty(gathered) ? null : Math.min(gathered.last + QUIET_MS, gathered.first + LONGEST_MS);
 }
 
-/** As they are told. */
+/** Returns the individual notifications, or one summary if there are too many. */
 export function summed({ kept, finished, low }: Gathered): readonly Notice[] {
   return finished + low <= SEPARATELY ? kept : [{ kind: 'summary', finished, low }];
 }

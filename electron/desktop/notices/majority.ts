@@ -1,16 +1,16 @@
-/** Whether the shop can be changed, told when that has changed for good: flapping is told ever more rarely. */
+/** Notifies when quorum is lost or regained, backing off if it flaps. */
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import type { MajorityNotice } from './notice.ts';
 
-/** A change must last this long before it is told … */
+/** Minimum time a change must persist before it is reported. */
 const LASTS_MS = 3_000;
-/** … four times as long after each that was told lately, but no longer than this. */
+/** Cap on that delay, which is multiplied by `BACKOFF_FACTOR` for each recent notification. */
 const LONGEST_MS = 60_000;
 const FACTOR = 4;
-/** What was told longer ago than this is forgotten. */
+/** Older notifications do not count towards the backoff. */
 const LATELY_MS = 600_000;
 
-/** null: not known yet. */
+/** Null means unknown. */
 const WRITABLE: Readonly<Record<Mode, boolean | null>> = {
   well: true,
   degraded: true,
@@ -21,35 +21,35 @@ const WRITABLE: Readonly<Record<Mode, boolean | null>> = {
 };
 
 export type Majority = Readonly<{
-  /** What somebody who listens believes; null: nothing known yet, the first is no news. */
+  /** Writability as last reported. Null until the first observation, which is recorded silently. */
   told: boolean | null;
-  /** How it is instead, and since when. */
+  /** A change that has not been reported yet. */
   other: Readonly<{ health: Health; since: number }> | null;
-  /** When the last few were told. */
+  /** Times of recent notifications. */
   lately: readonly number[];
 }>;
 
 export const UNKNOWN: Majority = { told: null, other: null, lately: [] };
 
-/** Takes in how the shop is at `now`, in milliseconds of one monotonic clock. */
+/** @param now monotonic time in ms */
 export function heard(majority: Majority, health: Health, now: number): Majority {
   const writable = WRITABLE[health.mode];
   if (writable === null) return majority;
   const { told, other } = majority;
   if (told === null) return { ...majority, told: writable };
   if (writable === told) return { ...majority, other: null };
-  // The newest names who is missing now; the time counts from the first.
+  // Use the latest health to name the missing workstations, but keep the original start time.
   return { ...majority, other: { health, since: other?.since ?? now } };
 }
 
-/** When the change is to be told; null: there is none. */
+/** Returns when the pending change is due, or null if there is none. */
 export function dueAt({ other, lately }: Majority): number | null {
   if (other === null) return null;
   const recent = lately.filter((at) => other.since - at < LATELY_MS).length;
   return other.since + Math.min(LASTS_MS * FACTOR ** recent, LONGEST_MS);
 }
 
-/** The notice that is due at `now`, if any, and what is remembered once it is told. */
+/** Returns the notification due at `now`, if any, and the next state. */
 export function tell(
   majority: Majority,
   now: number,

@@ -1,19 +1,19 @@
-/** What is worth telling somebody who is not looking, as data. */
+/** The events that can produce a notification. */
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import type { Job, Spool } from '../../../shared/domain/model.ts';
 
 export type RecordNotice = Readonly<{ kind: 'finished'; job: Job }> | Readonly<{ kind: 'low'; spool: Spool }>;
 export type MajorityNotice = Readonly<{ kind: 'lost' | 'back'; health: Health }>;
-/** Of many at once, as when a workstation catches up with what it missed. */
+/** Replaces a burst of notifications, such as when a workstation catches up. */
 export type SummaryNotice = Readonly<{ kind: 'summary'; finished: number; low: number }>;
 
-/** Somebody wants to be let in, and calls itself so. */
+/** A join request. `name` is chosen by the joiner. */
 export type JoinNotice = Readonly<{ kind: 'asks'; name: string }>;
 
 export type Notice = RecordNotice | MajorityNotice | SummaryNotice | JoinNotice;
 
-/** By which setting it is told, or not. */
+/** Returns the setting that controls a notification. */
 export function kindOf({ kind }: Notice): NoticeKind {
   return kind === 'lost' || kind === 'back' ? 'majority' : kind;
 }

@@ -5,7 +5,7 @@ import { createNotifier, type NotifierKit } from './notifier.ts';
 
 const text = { title: 'Print finished', body: 'bracket.gcode on MK4S-1 (J-0042)' };
 
-/** Electron's part; `show` does what the test says. */
+/** Creates a notifier on a fake Electron adapter. */
 function desk({ isSupported = true, show = (): void => undefined } = {}) {
   const made: (EventEmitter & { options: unknown })[] = [];
   const kit: NotifierKit = {
@@ -27,7 +27,7 @@ function desk({ isSupported = true, show = (): void => undefined } = {}) {
   return { notify, made, shown, said };
 }
 
-it('a notification says what it is told to, and a click on it shows the window', () => {
+it("shows the text and opens the window on click", () => {
   const { notify, made, shown } = desk();
   notify(text);
   expect(made[0]!.options).toEqual({ ...text, icon: '/icons/app/64x64.png' });
@@ -35,13 +35,13 @@ it('a notification says what it is told to, and a click on it shows the window',
   expect(shown).toEqual(['window']);
 });
 
-it('a desktop without notifications is left alone', () => {
+it("does nothing if notifications are unsupported", () => {
   const { notify, made, said } = desk({ isSupported: false });
   notify(text);
   expect([made, said]).toEqual([[], []]);
 });
 
-it('one that fails, now or later, is written down and nothing else', () => {
+it("logs synchronous and asynchronous failures without throwing", () => {
   const { notify, made, said } = desk();
   notify(text);
   made[0]!.emit('failed', {}, 'not signed');

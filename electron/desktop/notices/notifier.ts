@@ -1,15 +1,15 @@
-/** The desktop's own notifications. A desktop without them, or one that fails, is nobody's concern. */
+/** Shows native notifications on a best-effort basis. */
 import type { Logger } from '../../logging/logger.ts';
 import type { NoticeText } from './texts.ts';
 
-/** What is used of Electron's Notification. */
+/** The subset of Electron's Notification that is used here. */
 export interface NativeNotification {
   on(event: 'click' | 'close', listener: () => void): unknown;
   on(event: 'failed', listener: (event: unknown, error: string) => void): unknown;
   show(): void;
 }
 
-/** What is used of Electron, handed in. */
+/** The injected Electron APIs. */
 export type NotifierKit = Readonly<{
   isSupported: () => boolean;
   create: (options: { title: string; body: string; icon?: string }) => NativeNotification;
@@ -17,14 +17,14 @@ export type NotifierKit = Readonly<{
 
 export type NotifierOptions = Readonly<{
   kit: NotifierKit;
-  /** A PNG, or none where the system puts the app's own beside it. */
+  /** Path of a PNG. Omit it on systems that add the app icon themselves. */
   icon?: string;
-  /** Somebody clicked on one. */
+  /** Called when a notification is clicked. */
   show: () => void;
   log: Logger;
 }>;
 
-/** A click on one that is no longer held would lead nowhere; of so many, nobody clicks the oldest. */
+/** Recent notifications are retained, because a garbage-collected one no longer receives clicks. */
 const HELD = 20;
 
 export function createNotifier({ kit, icon, show, log }: NotifierOptions): (text: NoticeText) => void {

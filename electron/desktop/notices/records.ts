@@ -1,14 +1,14 @@
-/** What in the records is worth a notice: a running job that is done, a spool that runs low. */
+/** Detects finished jobs and spools that run low. */
 import type { Change, Job, Shop, Spool } from '../../../shared/domain/model.ts';
 import { isLow } from '../../../shared/domain/stock.ts';
 import type { RecordNotice } from './notice.ts';
 
-/** Remembers of all records only what runs and what is not low, so that each crossing is told once. */
+/** Tracks running jobs and spools above the low threshold, so that each transition is reported once. */
 export class RecordRules {
   readonly #running = new Set<string>();
   readonly #ample = new Set<string>();
 
-  /** Takes the records as they are: nothing of it is news. */
+  /** Takes the current records as the baseline, without notifying. */
   reset({ jobs, spools }: Pick<Shop, 'jobs' | 'spools'>): void {
     this.#running.clear();
     this.#ample.clear();
@@ -16,7 +16,7 @@ export class RecordRules {
     for (const spool of spools.values()) this.#spool(spool.id, spool);
   }
 
-  /** What of these changes is news, in their order. */
+  /** Returns the notifications for these changes, in order. */
   apply(changes: readonly Change[]): readonly RecordNotice[] {
     return changes.flatMap((change) => {
       if (change.table === 'jobs') return this.#job(change.id, change.entity);

@@ -10,19 +10,19 @@ const from = (...ids: readonly string[]) => ({
   },
 });
 
-describe('somebody who wants to be let in', () => {
-  it('is told at once, and once', () => {
+describe("observeJoinRequests", () => {
+  it("notifies immediately and only once per request", () => {
     const first = asked(NO_REQUESTS, from('a'), 0);
     expect(first.notice).toEqual({ kind: 'asks', name: 'PC a' });
     expect(asked(first.requests, from('a'), 100_000).notice).toBeNull();
   });
 
-  it('is told anew when there is another', () => {
+  it("notifies again for a new request", () => {
     const first = asked(NO_REQUESTS, from('a'), 0);
     expect(asked(first.requests, from('a', 'b'), 60_000).notice).toEqual({ kind: 'asks', name: 'PC b' });
   });
 
-  it('does not ring all day: within a minute of one no other is told', () => {
+  it("notifies at most once a minute", () => {
     let { requests } = asked(NO_REQUESTS, from('0'), 0);
     const told: number[] = [];
     for (let second = 1; second < 180; second += 1) {
@@ -33,7 +33,7 @@ describe('somebody who wants to be let in', () => {
     expect(told).toEqual([60, 120]);
   });
 
-  it('is nobody where there is no shop', () => {
+  it("does not notify without a shop", () => {
     expect(asked(NO_REQUESTS, { membership: null }, 0).notice).toBeNull();
   });
 });

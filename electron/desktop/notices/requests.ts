@@ -1,20 +1,23 @@
-/** Who asks to be let into the shop: told at once, since a request waits for some minutes only. */
+/** Join requests are reported immediately, because they expire within minutes. */
 import type { Health } from '../../../shared/contract/health.ts';
 import type { JoinNotice } from './notice.ts';
 
-/** Whoever asks again and again, under whatever name, is heard this often. */
+/** Minimum interval between notifications, across all joiners. */
 const PAUSE_MS = 60_000;
 
 export type Requests = Readonly<{
-  /** The ids of those that are there. */
+  /** IDs of the pending requests. */
   known: ReadonlySet<string>;
   toldAt: number | null;
 }>;
 
-/** `requests` that are there from the start are no news. */
+/** The initial state. */
 export const NO_REQUESTS: Requests = { known: new Set(), toldAt: null };
 
-/** What there is to tell at `now`, in milliseconds of one monotonic clock, and what is remembered of it. */
+/**
+ * Returns the notification for a new request, if any, and the next state.
+ * @param now monotonic time in ms
+ */
 export function asked(
   requests: Requests,
   { membership }: Pick<Health, 'membership'>,

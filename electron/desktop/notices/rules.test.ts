@@ -8,7 +8,7 @@ import { aHealth, jobIs, spoolHas } from '../testing/fake-workstation.ts';
 import type { Notice } from './notice.ts';
 import { NoticeRules } from './rules.ts';
 
-/** Long enough for whatever is due. */
+/** Late enough for everything to be due. */
 const LONG = 3_600_000;
 
 function shopOf(...changes: Change[]): Tables {
@@ -25,20 +25,20 @@ function rulesFor(...changes: Change[]): NoticeRules {
 
 const kinds = (notices: readonly Notice[]) => notices.map(({ kind }) => kind);
 
-/** What is told of these changes at once. */
+/** Applies one batch of changes and returns the resulting notifications. */
 function told(rules: NoticeRules, ...changes: Change[]): readonly Notice[] {
   rules.changes(changes, 0);
   return rules.due(LONG);
 }
 
-describe('a print', () => {
-  it('that is done is told, once', () => {
+describe("finished prints", () => {
+  it("notifies once when a running job finishes", () => {
     const rules = rulesFor(jobIs('J-1', 'Running'));
     expect(told(rules, jobIs('J-1', 'Done'))).toMatchObject([{ kind: 'finished', job: { id: 'J-1' } }]);
     expect(told(rules, jobIs('J-1', 'Done', { note: 'edited' }))).toEqual([]);
   });
 
-  it('that was done, cancelled or never started is not', () => {
+  it("ignores jobs that were already done, cancelled or never started", () => {
     const rules = rulesFor(jobIs('J-1', 'Done'), jobIs('J-2', 'Running'), jobIs('J-3', 'Queued'));
     const changes = [
       jobIs('J-1', 'Done', { note: '' }),
@@ -48,13 +48,13 @@ describe('a print', () => {
     expect(told(rules, ...changes)).toEqual([]);
   });
 
-  it('is known from its start to its end within one batch', () => {
+  it("detects a job that starts and finishes in one batch", () => {
     const steps = [jobIs('J-1', 'Queued'), jobIs('J-1', 'Running'), jobIs('J-1', 'Done')];
     expect(kinds(told(rulesFor(), ...steps))).toEqual(['finished']);
   });
 });
 
-it('somebody who wants to join is told at once, and once', () => {
+it("notifies of a join request immediately and only once", () => {
   const rules = rulesFor();
   const request = { id: 'r', name: 'Laser-PC', host: '10.0.0.9', digits: '123456' };
   const health = aHealth({ membership: { requests: [request], invitations: [], reasons: [] } });
@@ -65,10 +65,10 @@ it('somebody who wants to join is told at once, and once', () => {
   expect([rules.nextAt, rules.due(LONG)]).toEqual([null, []]);
 });
 
-describe('a spool', () => {
+describe("low spools", () => {
   const full = spoolHas('S-1', 500_000);
 
-  it('is told when it falls under a tenth of its full weight, once a crossing', () => {
+  it("notifies each time a spool drops below a tenth of its full weight", () => {
     const rules = rulesFor(full);
     expect(told(rules, spoolHas('S-1', 100_000))).toEqual([]);
     expect(told(rules, spoolHas('S-1', 99_999))).toMatchObject([
@@ -79,7 +79,7 @@ describe('a spool', () => {
     expect(kinds(told(rules, spoolHas('S-1', 80_000)))).toEqual(['low']);
   });
 
-  it('that was low already, came in low, or is retired is not', () => {
+  it("ignores spools that were already low, added low or retired", () => {
     const rules = rulesFor(spoolHas('S-2', 10_000), full);
     const changes = [
       spoolHas('S-2', 5_000),
@@ -90,8 +90,8 @@ describe('a spool', () => {
   });
 });
 
-describe('records that are replaced as a whole', () => {
-  it('are no news, and what changes from there on is', () => {
+describe("reset", () => {
+  it("notifies only of later changes", () => {
     const rules = rulesFor(jobIs('J-1', 'Running'), jobIs('J-2', 'Queued'), spoolHas('S-1', 500_000));
     rules.reset(shopOf(jobIs('J-1', 'Done'), jobIs('J-2', 'Running'), spoolHas('S-1', 10_000)));
     expect(rules.due(LONG)).toEqual([]);
@@ -100,17 +100,17 @@ describe('records that are replaced as a whole', () => {
   });
 });
 
-describe('many at once', () => {
+describe("batching", () => {
   const done = (count: number) =>
     Array.from({ length: count }, (_, n) => [jobIs(`J-${n}`, 'Running'), jobIs(`J-${n}`, 'Done')]).flat();
 
-  it('become one notice, and few do not', () => {
+  it("summarises large bursts but not small ones", () => {
     expect(kinds(told(rulesFor(), ...done(3)))).toEqual(['finished', 'finished', 'finished']);
     const rules = rulesFor(spoolHas('S-1', 500_000));
     expect(told(rules, ...done(40), spoolHas('S-1', 1))).toEqual([{ kind: 'summary', finished: 40, low: 1 }]);
   });
 
-  it('are told once no more come, or after a while if that does not end', () => {
+  it("flushes after a quiet period or the maximum wait", () => {
     const rules = rulesFor();
     const toldAt: number[] = [];
     for (let now = 0; now < 20_000; now += 100) {
@@ -122,11 +122,11 @@ describe('many at once', () => {
   });
 });
 
-describe('the majority', () => {
+describe("quorum", () => {
   const well = aHealth();
   const readingOnly = aHealth({ mode: 'readingOnly' });
 
-  it('that is lost, and that is back, is told once it has lasted', () => {
+  it("notifies of loss and recovery once they persist", () => {
     const rules = rulesFor();
     rules.health(well, 0);
     rules.health(readingOnly, 1_000);
@@ -136,7 +136,7 @@ describe('the majority', () => {
     expect(rules.due(LONG)).toEqual([{ kind: 'back', health: well }]);
   });
 
-  it('that is gone for a moment is nobody’s concern', () => {
+  it("ignores brief losses", () => {
     const rules = rulesFor();
     rules.health(well, 0);
     for (let now = 1_000; now < 60_000; now += 2_000) {
@@ -147,7 +147,7 @@ describe('the majority', () => {
     }
   });
 
-  it('that was missing from the start is no news until it is there', () => {
+  it("notifies only of recovery if there was no quorum at startup", () => {
     const rules = rulesFor();
     rules.health(aHealth({ mode: 'starting' }), 0);
     rules.health(readingOnly, 2_000);
@@ -156,7 +156,7 @@ describe('the majority', () => {
     expect(kinds(rules.due(LONG))).toEqual(['back']);
   });
 
-  it('names who is missing by the time that it is told', () => {
+  it("names the workstations missing at the time of the notification", () => {
     const rules = rulesFor();
     rules.health(well, 0);
     rules.health(readingOnly, 1_000);
@@ -166,12 +166,12 @@ describe('the majority', () => {
   });
 });
 
-describe('however the majority comes and goes', () => {
+describe("quorum properties", () => {
   const steps = fc.array(
     fc.record({ mode: fc.constantFrom(...Mode.options), lasts: fc.integer({ min: 100, max: 30_000 }) }),
     { maxLength: 200 },
   );
-  /** With the time of each, as a timer would bring them. */
+  /** Simulates the timer and returns each notification with its time. */
   function toldIn(run: readonly { mode: Mode; lasts: number }[]) {
     const rules = rulesFor();
     const all: { kind: string; at: number }[] = [];
@@ -187,7 +187,7 @@ describe('however the majority comes and goes', () => {
     return all;
   }
 
-  it('it is told in turns: lost, back, lost', () => {
+  it("alternates between lost and back", () => {
     fc.assert(
       fc.property(steps, (run) => {
         const all = toldIn(run);
@@ -196,7 +196,7 @@ describe('however the majority comes and goes', () => {
     );
   });
 
-  it('nobody is told more than twelve times in any ten minutes', () => {
+  it("notifies at most twelve times in any ten minutes", () => {
     fc.assert(
       fc.property(steps, (run) => {
         const times = toldIn(run).map(({ at }) => at);
@@ -207,12 +207,12 @@ describe('however the majority comes and goes', () => {
     );
   });
 
-  it('what was told last is so in the end, once it lasts', () => {
+  it("eventually reports a persistent state", () => {
     fc.assert(
       fc.property(steps, (run) => {
         const all = toldIn([...run, { mode: 'readingOnly', lasts: 100_000 }]);
         const first = run.map(({ mode }) => mode).find((mode) => mode !== 'starting' && mode !== 'noShop');
-        // Where it was never otherwise, there is nothing to tell.
+        // No notification is expected if the shop was never writable.
         const wasOtherwise = (first !== undefined && first !== 'readingOnly') || all.length > 0;
         expect(all.at(-1)?.kind).toBe(wasOtherwise ? 'lost' : undefined);
       }),
@@ -220,7 +220,7 @@ describe('however the majority comes and goes', () => {
   });
 });
 
-describe('whatever happens to the records', () => {
+describe("record properties", () => {
   const change = fc.oneof(
     fc
       .tuple(fc.nat({ max: 3 }), fc.option(fc.constantFrom(...JOB_STATUSES)))
@@ -233,7 +233,7 @@ describe('whatever happens to the records', () => {
     maxLength: 30,
   });
 
-  it('as much is told as happened, one by one or in sum, and never twice', () => {
+  it("reports every event exactly once, individually or in a summary", () => {
     fc.assert(
       fc.property(batches, (run) => {
         const rules = rulesFor();

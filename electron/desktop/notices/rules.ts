@@ -1,4 +1,4 @@
-/** All rules together: what comes in with its time, and what is due by then goes out. */
+/** Combines the notification rules: takes timestamped events and returns the notifications that are due. */
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import type { Change, Shop } from '../../../shared/domain/model.ts';
@@ -8,7 +8,7 @@ import { type JoinNotice, kindOf, type Notice } from './notice.ts';
 import { RecordRules } from './records.ts';
 import { asked, NO_REQUESTS } from './requests.ts';
 
-/** Deterministic: no clock of its own. Times are milliseconds of one monotonic clock and never go back. */
+/** Deterministic: the caller supplies monotonic time in ms. */
 export class NoticeRules {
   readonly #records = new RecordRules();
   #majority = UNKNOWN;
@@ -17,12 +17,12 @@ export class NoticeRules {
   #asks: { notice: JoinNotice; at: number } | null = null;
   readonly #wanted: (kind: NoticeKind) => boolean;
 
-  /** @param wanted whether somebody wants to be told of that kind, asked each time */
+  /** @param enabled checked for each notification */
   constructor(wanted: (kind: NoticeKind) => boolean = () => true) {
     this.#wanted = wanted;
   }
 
-  /** How things are before anything is news: at the start, and where the records were replaced as a whole. */
+  /** Sets the baseline, at startup and after a snapshot. */
   reset(shop: Pick<Shop, 'jobs' | 'spools'>): void {
     this.#records.reset(shop);
   }
@@ -35,12 +35,12 @@ export class NoticeRules {
   }
 
   changes(changes: readonly Change[], now: number): void {
-    // What nobody wants to hear of does not count for a summary either.
+    // Disabled kinds do not count towards a summary.
     const wanted = this.#records.apply(changes).filter((notice) => this.#wanted(kindOf(notice)));
     this.#gathered = gather(this.#gathered, wanted, now);
   }
 
-  /** When `due` has something next; null: not before something comes in. */
+  /** When the next notification is due, or null if none is pending. */
   get nextAt(): number | null {
     const times = [
       majorityDueAt(this.#majority),
@@ -50,7 +50,7 @@ export class NoticeRules {
     return times.length === 0 ? null : Math.min(...times);
   }
 
-  /** What is to be told by `now`, each once. */
+  /** Removes and returns the notifications due by `now`. */
   due(now: number): readonly Notice[] {
     return this.#due(now).filter((notice) => this.#wanted(kindOf(notice)));
   }

@@ -49,7 +49,7 @@ it.each<[Notice, string, string]>([
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spool running low', 'S-0007: 80 g of 1000 g left'],
   [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
   [{ kind: 'summary', finished: 0, low: 4 }, 'While you were away', '4 spools are low.'],
-])('%o reads well', (notice, title, body) => {
+])("formats %o", (notice, title, body) => {
   expect(noticeText(ENGLISH, notice, { filaments })).toEqual({ title, body });
 });
 
@@ -68,11 +68,11 @@ it.each<[Notice, string, string]>([
     'Schreibgeschützt',
     'Schreibgeschützt: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
-])('%o reads well in German', (notice, title, body) => {
+])("formats %o in German", (notice, title, body) => {
   expect(noticeText(german, notice, { filaments })).toEqual({ title, body });
 });
 
-it('whatever things are called, a notification is two short lines of plain text', () => {
+it("produces two short lines of plain text for any names", () => {
   const name = fc.string({ unit: 'binary', maxLength: 300 });
   fc.assert(
     fc.property(name, name, name, (file, printer, colour) => {

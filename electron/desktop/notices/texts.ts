@@ -1,4 +1,4 @@
-/** The words of every notification, in one place. */
+/** Formats notification titles and bodies. */
 import { productName } from '../../../shared/contract/words.ts';
 import { shopWords } from '../../../shared/contract/health-words.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
@@ -12,7 +12,7 @@ const TITLE = 60;
 const BODY = 200;
 const NAME = 48;
 
-/** `filaments` are looked at for what is on a spool. */
+/** `filaments` is used to name the filament on a spool. */
 export function noticeText(words: Words, notice: Notice, { filaments }: Pick<Shop, 'filaments'>): NoticeText {
   const { title, body } = say(words, notice, filaments);
   return { title: oneLine(title, TITLE), body: oneLine(body, BODY) };

@@ -1,23 +1,24 @@
-/** What is set for the app on this computer: a file of its own, read at the start, and followed by whoever shows it. */
+/** An observable store for this computer's settings, backed by a JSON file. */
 import { readFileSync } from 'node:fs';
 import { DesktopSettings, type SettingsChange, USUAL_SETTINGS } from '../../../shared/contract/desktop.ts';
 import { writeBeside } from '../../write-beside.ts';
 
 export type Settings = Readonly<{
   now: () => DesktopSettings;
-  /** Holds at once; resolves when it is kept. Rejects with what the system said where it cannot be kept. */
+  /**
+   * Applies the change immediately and resolves once it is saved. Rejects with the OS error if saving fails.
+   */
   change: (change: SettingsChange) => Promise<void>;
-  /** Calls back after each change; returns how to stop. */
+  /** Calls `listener` after each change. Returns an unsubscribe function. */
   follow: (listener: (settings: DesktopSettings) => void) => () => void;
 }>;
 
-/** Settings after a change. */
 export function changed(settings: DesktopSettings, change: SettingsChange): DesktopSettings {
   if ('language' in change) return { ...settings, language: change.language };
   return { ...settings, notices: { ...settings.notices, [change.notice]: change.told } };
 }
 
-/** Reads them; where there is no file that can be read, they are the usual ones. */
+/** Loads the settings, falling back to the defaults if the file is unreadable. */
 export function openSettings(file: string): Settings {
   let settings = read(file);
   let keeping: Promise<void> = Promise.resolve();
@@ -27,7 +28,7 @@ export function openSettings(file: string): Settings {
     change(change) {
       settings = changed(settings, change);
       for (const listener of listeners) listener(settings);
-      // One after the other: the newest is what stays.
+      // Serialise writes so that the latest wins.
       const kept = keeping.then(() => writeBeside(file, `${JSON.stringify(settings, null, 2)}\n`));
       keeping = kept.catch(() => undefined);
       return kept;

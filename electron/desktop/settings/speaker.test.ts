@@ -7,7 +7,6 @@ import {
 import { changed } from './settings.ts';
 import { createSpeaker } from './speaker.ts';
 
-/** Settings that are kept nowhere. */
 function settingsFrom(first: DesktopSettings) {
   let now = first;
   const listeners: ((settings: DesktopSettings) => void)[] = [];
@@ -24,7 +23,7 @@ function settingsFrom(first: DesktopSettings) {
   };
 }
 
-it('speaks the language that was chosen, with the habits of the system where they go with it', () => {
+it("uses the chosen language with a matching system locale", () => {
   const speaker = (language: DesktopSettings['language'], ...preferred: string[]) =>
     createSpeaker(settingsFrom({ ...USUAL_SETTINGS, language }), () => preferred).words();
   expect(speaker('system', 'fr-FR', 'de-AT')).toMatchObject({ language: 'de', locale: 'de-AT' });
@@ -32,7 +31,7 @@ it('speaks the language that was chosen, with the habits of the system where the
   expect(speaker('system', 'C')).toMatchObject({ language: 'en', locale: 'en' });
 });
 
-it('tells of another language, and of nothing else', () => {
+it("notifies listeners only when the language changes", () => {
   const settings = settingsFrom(USUAL_SETTINGS);
   const speaker = createSpeaker(settings, () => ['en-GB']);
   const heard: string[] = [];

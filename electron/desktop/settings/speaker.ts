@@ -1,16 +1,16 @@
-/** The language of everything that the app says outside its window: what was chosen, or the system's. */
+/** Provides the main process with a translator for the chosen language, or the system's. */
 import { speechFor } from '../../../shared/words/language.ts';
 import { createWords, type Words } from '../../../shared/words/words.ts';
 import type { Settings } from './settings.ts';
 
 export type Speaker = Readonly<{
-  /** What is spoken now. */
+  /** Returns the current translator. */
   words: () => Words;
-  /** Calls back with the words of another language once that is chosen; returns how to stop. */
+  /** Calls `listener` when the language changes. Returns an unsubscribe function. */
   follow: (listener: (words: Words) => void) => () => void;
 }>;
 
-/** @param preferred BCP 47 tags of the system, the dearest first */
+/** @param preferred the system's BCP 47 tags, most preferred first */
 export function createSpeaker(
   settings: Pick<Settings, 'now' | 'follow'>,
   preferred: () => readonly string[],

@@ -1,10 +1,10 @@
-/** The window of an app that a test started, driven over the DevTools protocol. */
+/** Drives a test app's window over the DevTools protocol. */
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import type { RunningApp } from '../../testing/app-process.ts';
 
-/** The page that its window shows now. */
+/** Connects to the window's current page. */
 export async function pageOf(app: Pick<RunningApp, 'devTools'>): Promise<Page> {
   const browser = await chromium.connectOverCDP(await app.devTools());
   onTestFinished(() => browser.close());

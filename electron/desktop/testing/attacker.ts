@@ -1,4 +1,4 @@
-/** The app as a victim: one workstation, its page in somebody else's hands, and that somebody's computer. */
+/** Fixtures for security tests: a single-workstation app to attack, and the attacker's server. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -17,30 +17,33 @@ import { INSPECTED } from './main-process.ts';
 
 export type Victim = Readonly<{
   app: RunningApp;
-  /** What a second start takes to be this one's. */
+  /** Arguments that start a second instance of this app. */
   args: readonly string[];
   directory: string;
-  /** The console in its window, once the shop is in it. */
+  /** Resolves with the page once it shows the shop. */
   console: () => Promise<Page>;
-  /** Expects that the workstation still answers, and that its log tells of this since the last call. */
+  /**
+   * Waits for the violation to be logged after the previous one, then checks that the workstation still
+   * responds.
+   */
   tells: (breach: string) => Promise<void>;
-  /** Expects an answer over REST. */
+  /** Checks that the REST API responds. */
   serves: () => Promise<void>;
   stop: () => Promise<void>;
 }>;
 
-/** Starts it; resolves when its window is there. */
+/** Starts the app and resolves once its window is ready. */
 export async function startVictim(): Promise<Victim> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-attack-'));
   const [http, link] = await freePorts(2);
   const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
   const args = ['--data', directory, '--found', 'A', ...at];
-  // Without a microphone nobody would be asked whether a page may hear it.
+  // Without a microphone there would be no permission request.
   const app = runApp({ args: [INSPECTED, '--use-fake-device-for-media-stream', ...args] });
   await app.ready();
   const serves = async () => {
     const answer = await fetch(`http://127.0.0.1:${http}/api/v1/printers`, {
-      // A workstation decides within 7 s.
+      // A workstation responds within 7 s.
       signal: AbortSignal.timeout(10_000),
     });
     expect(answer.status).toBe(200);
@@ -58,7 +61,7 @@ export async function startVictim(): Promise<Victim> {
     },
     tells: async (breach) => {
       const said = () => app.stdout + app.stderr;
-      await until(`the log tells: ${breach}`, () => said().includes(breach, read));
+      await until(`the log contains: ${breach}`, () => said().includes(breach, read));
       read = said().indexOf(breach, read) + breach.length;
       await serves();
     },
@@ -70,14 +73,14 @@ export async function startVictim(): Promise<Victim> {
 }
 
 export type Elsewhere = Readonly<{
-  /** Where it listens, TCP and UDP alike: `127.0.0.1:PORT`. */
+  /** `127.0.0.1:PORT`, for both TCP and UDP. */
   at: string;
-  /** How often anything came. */
+  /** Number of connections and datagrams received. */
   heard: () => number;
   stop: () => Promise<void>;
 }>;
 
-/** Somebody who waits to be told something, whatever the protocol. */
+/** Starts a server that counts any TCP or UDP contact. */
 export async function listenElsewhere(): Promise<Elsewhere> {
   let count = 0;
   const server = createServer((socket) => {

@@ -1,7 +1,7 @@
-// Loaded by an app before its own code (--require): its window is closed in the moment in which it would come up.
+// Preloaded with --require. Closes the window just before it is first shown.
 const Module = require('node:module');
 
-// Electron cannot be had before the app asks for it.
+// The electron module is not available until the app requires it.
 const load = Module._load;
 Module._load = function (request, ...rest) {
   const loaded = load.call(this, request, ...rest);
@@ -15,7 +15,7 @@ Module._load = function (request, ...rest) {
 function closeEarly(window) {
   globalThis.closed = new Promise((resolve) => {
     const { emit } = window;
-    // Between the first drawing and whoever waits for it.
+    // Close after the first paint but before any listener runs.
     window.emit = function (event, ...args) {
       if (event !== 'ready-to-show') return emit.call(this, event, ...args);
       window.close();

@@ -1,11 +1,11 @@
-/** A screen that nobody sees, for one test. */
+/** A virtual X display for one test. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 
 export type Display = Readonly<{
-  /** For DISPLAY. */
+  /** Value for DISPLAY. */
   name: string;
   stop: () => Promise<void>;
 }>;
@@ -17,7 +17,7 @@ export async function startDisplay(): Promise<Display> {
   const line = once(createInterface(server.stdio[3] as Readable), 'line') as Promise<[string]>;
   const [number] = await Promise.race([
     line,
-    ended.then(() => Promise.reject(new Error('Xvfb ended at once'))),
+    ended.then(() => Promise.reject(new Error('Xvfb exited immediately'))),
   ]);
   return {
     name: `:${number}`,

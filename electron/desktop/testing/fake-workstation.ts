@@ -1,4 +1,4 @@
-/** A workstation that is whatever a test says: tables, health, and who watches them. */
+/** A workstation whose tables and health are set by the test. */
 import { NO_SHOP, type Health, type Member } from '../../../shared/contract/health.ts';
 import { fresh } from '../../../shared/domain/testing/records.ts';
 import { Tables } from '../../../shared/domain/tables.ts';
@@ -28,7 +28,6 @@ export class FakeWorkstation {
     return () => this.#listeners.delete(listener);
   };
 
-  /** How many listen to it. */
   get watched(): number {
     return this.#watchers.size + this.#listeners.size;
   }
@@ -44,7 +43,7 @@ export class FakeWorkstation {
     for (const watcher of this.#watchers) watcher.changes({ from, to: this.#index, changes, filings: [] });
   }
 
-  /** As when a snapshot arrives. */
+  /** Simulates installing a snapshot. */
   replace(shop: Tables): void {
     this.shop = shop;
     for (const watcher of this.#watchers) watcher.reset();
@@ -55,7 +54,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
   return { ...NO_SHOP, mode: 'well', shop: 'Print shop', mayFail: 1, members: members(), ...fields };
 }
 
-/** Office (this one), Workshop and Laser-PC, of whom the named cannot be reached. */
+/** Returns Office (self), Workshop and Laser-PC, marking the given names as unreachable. */
 export function members(...silent: readonly string[]): Member[] {
   return ['Office', 'Workshop', 'Laser-PC'].map((name, n) => ({
     id: `n-${n + 1}`,

@@ -1,4 +1,4 @@
-/** A print that is finished and leaves its spool low, as a client of the original system tells it. */
+/** Uses /api/v1 to finish a print that leaves its spool low. */
 
 async function send(url: string, method: 'POST' | 'PATCH', path: string, body: object): Promise<void> {
   const response = await fetch(`${url}/api/v1/${path}`, {
@@ -9,7 +9,10 @@ async function send(url: string, method: 'POST' | 'PATCH', path: string, body: o
   if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
 }
 
-/** J-1, `bracket.gcode` on MK4S-1, of which 50 g of 1000 g are left on S-0001. @param url of a workstation */
+/**
+ * Finishes J-1 (`bracket.gcode` on MK4S-1), leaving 50 g of 1000 g on S-0001.
+ * @param url base URL of a workstation
+ */
 export async function finishPrint(url: string): Promise<void> {
   await send(url, 'POST', 'printers', { id: 'MK4S-1', company: 'Prusa', model: 'MK4S' });
   const spool = { id: 'S-0001', type: 'PLA', color: 'Blue' };

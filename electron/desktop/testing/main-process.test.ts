@@ -5,10 +5,10 @@ import { inMain, INSPECTED } from './main-process.ts';
 let busy: RunningProcess | undefined;
 afterEach(() => busy?.kill());
 
-/** How often the inspector interrupts; without a turn of its own the process stands still by the 200th time. */
+/** Without deferred evaluation, the process stalls within about 200 iterations. */
 const TIMES = 2_000;
 
-it('a process that is looked into goes on: what it puts off by process.nextTick comes', async () => {
+it("does not stall the nextTick queue of the inspected process", async () => {
   const ticking = 'const go = () => { process.nextTick(() => {}); setImmediate(go); }; go();';
   busy = new RunningProcess(process.execPath, [INSPECTED, '-e', ticking], {});
   for (let n = 0; n < TIMES; n += 1) {

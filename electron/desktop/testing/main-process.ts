@@ -1,9 +1,9 @@
-/** A test's view into the main process of an app that it started with `--inspect=0`, over Node's inspector. */
+/** Accesses a test app's main process through Node's inspector. */
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 import type { RunningApp } from '../../testing/app-process.ts';
 
-/** Lets the app be looked into; a packed one refuses. */
+/** Enables the inspector. Packaged builds do not allow it. */
 export const INSPECTED = '--inspect=0';
 
 const Answer = z.object({
@@ -15,13 +15,12 @@ const Answer = z.object({
 });
 
 /**
- * Evaluates a JavaScript expression there, in which `require` is known. Resolves with its JSON value.
- *
- * The inspector interrupts whatever runs. Where that is Node's own loop over `process.nextTick`, a tick asked for at
- * that moment is forgotten, and so is every later one: sockets and streams of the whole process stand still. The
- * expression therefore waits for a turn of the event loop that is its own.
+ * Evaluates an expression in the main process, with `require` in scope, and resolves with its JSON value.
+ * The inspector can interrupt Node while it drains the `process.nextTick` queue. A tick scheduled then is
+ * lost, along with all later ones, which stalls every socket and stream. The expression is therefore deferred
+ * to its own event loop turn.
  */
-export async function inMain(app: Pick<RunningApp, 'said'>, expression: string): Promise<unknown> {
+export async function inMain(app: Pick<RunningApp, 'waitForOutput'>, expression: string): Promise<unknown> {
   const inTurn = `((require) => new Promise(setImmediate).then(() => (${expression})))(require)`;
   const [, address = ''] = await app.said(/Debugger listening on (ws:\S+)/);
   const socket = new WebSocket(address);
@@ -50,12 +49,11 @@ export async function inMain(app: Pick<RunningApp, 'said'>, expression: string):
 
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
 
-/** Closes the app's window, as its user does. */
-export async function closeWindow(app: Pick<RunningApp, 'said'>): Promise<void> {
+/** Closes the window as a user would. */
+export async function closeWindow(app: Pick<RunningApp, 'waitForOutput'>): Promise<void> {
   await inMain(app, `${WINDOW}.close()`);
 }
 
-/** Whether the window is on the screen. */
-export async function isShown(app: Pick<RunningApp, 'said'>): Promise<boolean> {
+export async function isShown(app: Pick<RunningApp, 'waitForOutput'>): Promise<boolean> {
   return z.boolean().parse(await inMain(app, `${WINDOW}.isVisible()`));
 }

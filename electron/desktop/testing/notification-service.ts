@@ -1,4 +1,4 @@
-/** A desktop that shows notifications: org.freedesktop.Notifications. It reads them and clicks as a user does. */
+/** A fake org.freedesktop.Notifications service that records notifications and can click them. */
 import { Message, type MessageBus } from 'dbus-next';
 
 const NAME = 'org.freedesktop.Notifications';
@@ -16,14 +16,14 @@ export class NotificationService {
     bus.addMethodHandler((message: Message) => this.#handle(message));
   }
 
-  /** Becomes the session's service. */
+  /** Registers the service on the bus. */
   static async open(bus: MessageBus): Promise<NotificationService> {
     const service = new NotificationService(bus);
     await bus.requestName(NAME, 0);
     return service;
   }
 
-  /** Resolves with the first that has this title; rejects after `limitMs`. */
+  /** Resolves with the first notification with this title, or rejects on timeout. */
   titled(title: string, limitMs = 60_000): Promise<Shown> {
     return new Promise((resolve, reject) => {
       const finish = (act: () => void) => {
@@ -44,7 +44,6 @@ export class NotificationService {
     });
   }
 
-  /** Somebody clicks on it. */
   click({ id }: Shown): void {
     this.#bus.send(Message.newSignal(PATH, NAME, 'ActionInvoked', 'us', [id, 'default']));
   }

@@ -1,13 +1,13 @@
-/** A desktop session's D-Bus for one test: nobody else is on it. */
+/** A private D-Bus session bus for one test. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { sessionBus, type MessageBus } from 'dbus-next';
 
 export type SessionBus = Readonly<{
-  /** For DBUS_SESSION_BUS_ADDRESS. */
+  /** Value for DBUS_SESSION_BUS_ADDRESS. */
   address: string;
-  /** A new participant. */
+  /** Opens a new client connection. */
   connect: () => Promise<MessageBus>;
   stop: () => Promise<void>;
 }>;
@@ -20,7 +20,7 @@ export async function startSessionBus(): Promise<SessionBus> {
   const first = once(createInterface(daemon.stdout), 'line') as Promise<[string]>;
   const [address] = await Promise.race([
     first,
-    ended.then(() => Promise.reject(new Error('dbus-daemon ended at once'))),
+    ended.then(() => Promise.reject(new Error('dbus-daemon exited immediately'))),
   ]);
   const participants: MessageBus[] = [];
   return {

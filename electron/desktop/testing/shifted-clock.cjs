@@ -1,4 +1,4 @@
-// Loaded by an app before its own code (--require): its wall clock stands as far off as `globalThis.clockOffMs` says.
+// Preloaded with --require. Offsets the wall clock by `globalThis.clockOffMs`.
 const { Date: Real } = globalThis;
 globalThis.clockOffMs = 0;
 const now = () => Real.now() + globalThis.clockOffMs;

@@ -1,2 +1,2 @@
-// `NODE_OPTIONS=--require …`: gives the app the disk of `testing/hanging-disk.ts`. Electron takes no `--import`.
+// Loads the slow-disk shim through `NODE_OPTIONS=--require`, because Electron does not support `--import`.
 void import('../../testing/slow-sync.mjs');

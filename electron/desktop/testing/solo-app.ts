@@ -1,4 +1,4 @@
-/** An app of a test's own: a shop of one workstation on a directory, and what its window shows. */
+/** Starts single-workstation apps for tests and waits for their screens. */
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { RunningApp, runApp } from '../../testing/app-process.ts';
@@ -9,7 +9,7 @@ import { INSPECTED } from './main-process.ts';
 
 export type SoloApp = Readonly<{ app: RunningApp; url: string }>;
 
-/** Starts it on free ports; resolves when its window is there, and killed when the test ends. */
+/** Starts an app on free ports and resolves once its window is ready. It is killed when the test ends. */
 export async function startSolo(data: string, env: AppOptions['env'] = {}): Promise<SoloApp> {
   const [http, link] = await freePorts(2);
   const at = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
@@ -17,13 +17,13 @@ export async function startSolo(data: string, env: AppOptions['env'] = {}): Prom
   return { app: await startApp(own, env), url: `http://127.0.0.1:${http}` };
 }
 
-/** The same of a workstation that belongs to no shop yet. */
+/** Like `startSolo`, but without a shop. */
 export async function startLobby(data: string, ...more: readonly string[]): Promise<RunningApp> {
   const [http, link] = await freePorts(2);
   return startApp(['--data', data, '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`, ...more]);
 }
 
-/** The same with other flags. */
+/** Like `startSolo`, but with custom arguments. */
 export async function startApp(args: readonly string[], env: AppOptions['env'] = {}): Promise<RunningApp> {
   const app = runApp({ args: [INSPECTED, ...args], env });
   onTestFinished(async () => {
@@ -33,24 +33,23 @@ export async function startApp(args: readonly string[], env: AppOptions['env'] =
   return app;
 }
 
-/** An app that rests, or its window's page where that may be on its way to another. */
+/** Pass the page instead of the app if a navigation may be in progress. */
 type Shown = RunningApp | Page;
 const pageIn = (shown: Shown) => (shown instanceof RunningApp ? pageOf(shown) : Promise.resolve(shown));
 
-/** Waits until the window shows the console, with the shop in it. */
+/** Waits until the UI shows the shop. */
 export async function showsConsole(shown: Shown): Promise<Page> {
   const page = await pageIn(shown);
   await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   return page;
 }
 
-/** Waits until the window says that the app cannot go on. Resolves with the page and the reason it gives. */
+/** Waits for the error page and resolves with the page and its error message. */
 export async function showsTrouble(shown: Shown): Promise<Readonly<{ page: Page; reason: string }>> {
   const page = await pageIn(shown);
   await page.getByRole('heading', { level: 1, name: 'PrintRaft has stopped' }).waitFor();
   return { page, reason: await page.getByRole('alert').innerText() };
 }
 
-/** Chooses a way out on the page of troubles. */
 export const choose = (page: Page, way: 'Try again' | 'Start over' | 'Quit') =>
   page.getByRole('link', { name: way, exact: true }).click();

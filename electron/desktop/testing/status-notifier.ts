@@ -1,6 +1,6 @@
 /**
- * A panel that shows tray icons, as KDE and GNOME's extension are one: org.kde.StatusNotifierWatcher, and
- * com.canonical.dbusmenu for the menus. It sees an item as a panel does, and presses as a user does.
+ * A fake tray host like those of KDE and GNOME. Uses org.kde.StatusNotifierWatcher and com.canonical.dbusmenu
+ * to inspect and click tray items.
  */
 import { Message, MessageFlag, MessageType, Variant, type MessageBus } from 'dbus-next';
 
@@ -10,7 +10,7 @@ const MENU = 'com.canonical.dbusmenu';
 const PROPERTIES = 'org.freedesktop.DBus.Properties';
 
 export type Seen = Readonly<{
-  /** The icon's pixels as they come over the bus: ARGB, row by row. */
+  /** Raw ARGB pixels, row by row. */
   icon: Readonly<{ size: number; argb: Buffer }>;
   tooltip: string;
   /** Labels from top to bottom; separators are `-`. */
@@ -18,13 +18,13 @@ export type Seen = Readonly<{
 }>;
 
 export type Panel = Readonly<{
-  /** The item that registered last, once there is one; rejects after `limitMs`. */
+  /** Waits for an item and resolves with the latest one registered. Rejects on timeout. */
   item: (limitMs?: number) => Promise<PanelItem>;
-  /** How many registrations there were. */
+  /** Number of registrations so far. */
   registrations: () => number;
 }>;
 
-/** Becomes the session's panel. */
+/** Registers as the session's tray host. */
 export async function openPanel(bus: MessageBus): Promise<Panel> {
   let last: PanelItem | null = null;
   let count = 0;
@@ -76,7 +76,7 @@ export class PanelItem {
   constructor(bus: MessageBus, owner: string) {
     this.#bus = bus;
     this.#owner = owner;
-    // So that the bus brings what the item says; they are never taken back, as the bus ends with the test.
+    // Subscribe to the item's signals. No cleanup is needed, because the bus stops with the test.
     this.#bus.send(
       new Message({
         destination: 'org.freedesktop.DBus',
@@ -89,7 +89,7 @@ export class PanelItem {
     );
   }
 
-  /** What a panel would show now. */
+  /** Reads the current icon, tooltip and menu. */
   async seen(): Promise<Seen> {
     const properties = await this.#properties();
     const [[size, , argb]] = properties.IconPixmap?.value as [[number, number, Buffer]];
@@ -97,7 +97,7 @@ export class PanelItem {
     return { icon: { size, argb }, tooltip, menu: (await this.#entries()).map(({ label }) => label) };
   }
 
-  /** Resolves with what is seen once `condition` holds of it: now, or after something that the item says. */
+  /** Resolves with the first snapshot that satisfies `condition`, checking now and after each signal. */
   becomes(what: string, condition: (seen: Seen) => boolean, limitMs = 30_000): Promise<Seen> {
     return new Promise((resolve, reject) => {
       let latest: Seen | null = null;
@@ -112,11 +112,11 @@ export class PanelItem {
             latest = seen;
             if (condition(seen)) finish(() => resolve(seen));
           },
-          (cause: unknown) => finish(() => reject(new Error('the bus did not answer', { cause }))),
+          (cause: unknown) => finish(() => reject(new Error('the D-Bus call failed', { cause }))),
         );
       };
       const onMessage = (message: Message) => {
-        // Its answers to our own questions come the same way.
+        // Replies to our own calls arrive here too.
         if (message.sender === this.#owner && message.type === MessageType.SIGNAL) look();
       };
       const timer = setTimeout(
@@ -135,18 +135,18 @@ export class PanelItem {
     });
   }
 
-  /** A click on the icon. */
+  /** Clicks the icon. */
   async activate(): Promise<void> {
     await this.#call('/StatusNotifierItem', ITEM, 'Activate', 'ii', [0, 0]);
   }
 
-  /** A click on the menu's entry that begins so. */
+  /** Clicks the menu entry that starts with `label`. */
   async press(label: string): Promise<void> {
     const entry = (await this.#entries()).find((each) => each.label.startsWith(label));
     if (entry?.isEnabled !== true) throw new Error(`the menu has no ${label} that can be pressed`);
     const path = await this.#menuPath();
     const body = [entry.id, 'clicked', new Variant('i', 0), 0];
-    // No answer is waited for: an app that quits gives none.
+    // Do not wait for a reply: a quitting app sends none.
     this.#bus.send(
       new Message({
         destination: this.#owner,

@@ -1,7 +1,7 @@
-// Loaded by an app before its own code (--require): the first page that its window asks for never comes.
+// Preloaded with --require. Makes the window's first request hang forever.
 const Module = require('node:module');
 
-// Electron cannot be had before the app asks for it.
+// The electron module is not available until the app requires it.
 const load = Module._load;
 Module._load = function (request, ...rest) {
   const loaded = load.call(this, request, ...rest);

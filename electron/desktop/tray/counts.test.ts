@@ -8,7 +8,7 @@ import { followCounts } from './counts.ts';
 const status = fc.option(fc.constantFrom(...JOB_STATUSES));
 const change = fc.tuple(fc.nat({ max: 5 }), status).map(([n, to]) => jobIs(`J-${n}`, to));
 const batch = fc.array(change, { maxLength: 4 });
-/** The records are replaced by the outcome of these, as by a snapshot. */
+/** A `reset` step replaces all records, as a snapshot does. */
 const step = fc.oneof(
   { weight: 4, arbitrary: batch.map((changes) => ({ kind: 'batch' as const, changes })) },
   { weight: 1, arbitrary: batch.map((changes) => ({ kind: 'reset' as const, changes })) },
@@ -19,8 +19,8 @@ function recounted({ jobs }: Tables) {
   return { printing: are('Running'), waiting: are('Queued') };
 }
 
-describe('the counts of jobs', () => {
-  it('are those of a recount after whatever changes, and are told exactly when they are others', () => {
+describe("watchJobCounts", () => {
+  it("always matches a full recount and notifies exactly when the counts change", () => {
     fc.assert(
       fc.property(batch, fc.array(step, { maxLength: 12 }), (before, steps) => {
         const workstation = new FakeWorkstation();
@@ -48,11 +48,11 @@ describe('the counts of jobs', () => {
     );
   });
 
-  it('never look at all jobs for one change', () => {
+  it("does not scan all jobs on a change", () => {
     const workstation = new FakeWorkstation();
     const counts = followCounts(workstation, () => undefined);
     workstation.shop.jobs[Symbol.iterator] = () => {
-      throw new Error('all jobs were looked at');
+      throw new Error('unexpected full scan');
     };
     workstation.commit(jobIs('J-1', 'Queued'), jobIs('J-2', 'Running'), spoolHas('S-1', 5));
     expect(counts.now()).toEqual({ printing: 1, waiting: 1 });

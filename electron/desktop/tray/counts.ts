@@ -1,4 +1,4 @@
-/** How many jobs print and wait, kept up from what changes: no change costs a look at all jobs. */
+/** Counts running and queued jobs incrementally. */
 import type { Change, Shop } from '../../../shared/domain/model.ts';
 import type { Workstation } from '../../workstation-interface.ts';
 
@@ -6,7 +6,7 @@ export type JobCounts = Readonly<{ printing: number; waiting: number }>;
 
 type Open = 'Queued' | 'Running';
 
-/** Jobs that are queued or running, and nothing of the finished ones, however many there are. */
+/** Tracks only queued and running jobs, so finished ones use no memory. */
 export class OpenJobs {
   readonly #open = new Map<string, Open>();
   #printing = 0;
@@ -15,7 +15,7 @@ export class OpenJobs {
     return { printing: this.#printing, waiting: this.#open.size - this.#printing };
   }
 
-  /** Forgets everything and looks at all jobs once. */
+  /** Rebuilds the counts with a full scan. */
   recount(jobs: Shop['jobs']): void {
     this.#open.clear();
     this.#printing = 0;
@@ -36,7 +36,7 @@ export class OpenJobs {
   }
 }
 
-/** Calls `changed` each time the counts are others than before; `now` has them. */
+/** Calls `onChange` whenever the counts change. */
 export function followCounts(
   workstation: Pick<Workstation, 'shop' | 'watch'>,
   changed: () => void,

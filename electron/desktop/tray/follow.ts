@@ -1,14 +1,14 @@
-/** Keeps the tray as the workstation is. */
+/** Keeps the tray in sync with the workstation. */
 import type { Workstation } from '../../workstation-interface.ts';
 import type { Words } from '../../../shared/words/words.ts';
 import { followCounts } from './counts.ts';
 import { trayView } from './model.ts';
 import type { OpenTray } from './tray.ts';
 
-/** Under load the counts change with every job; a menu need not. */
+/** Under load the counts change faster than the menu needs updating. */
 const PAUSE_MS = 200;
 
-/** Shows how the workstation is at once, then whenever that changes; returns how to stop. */
+/** Updates the tray now and after changes. Returns a function that stops the updates. */
 export function followTray(
   words: Words,
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'>,

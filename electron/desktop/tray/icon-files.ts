@@ -1,20 +1,20 @@
-/** Names of the tray's icons below the folder of icons: what the build writes and the tray reads. */
+/** Tray icon file names, shared by the build and the tray. */
 
-/** Each has a drawing of its own, `build/icons/tray-<state>.svg`. */
+/** Each state has a source image, `build/icons/tray-<state>.svg`. */
 export const TRAY_STATES = ['well', 'degraded', 'alone', 'readingOnly', 'starting'] as const;
 export type TrayState = (typeof TRAY_STATES)[number];
 
-/** In pixels; the first is what a panel of normal density shows. */
+/** In pixels. The first is for standard density. */
 export const TRAY_SIZES = [16, 20, 24, 32, 48, 64] as const;
-/** macOS takes a point size and its double. */
+/** macOS uses 1x and 2x images. */
 export const TEMPLATE_SIZES = [16, 32] as const;
 
-/** Electron finds the others by the scale in their names (`@1.25x` … `@4x`) where it is given the first. */
+/** Given the base size, Electron finds the others by their scale suffix (`@1.25x` … `@4x`). */
 export function colourIcon(state: TrayState, size: (typeof TRAY_SIZES)[number] = TRAY_SIZES[0]): string {
   return `tray-${state}${scale(size)}.png`;
 }
 
-/** Black with alpha: a name ending in `Template` lets macOS colour it as its menu bar asks. */
+/** Black with alpha. macOS tints images whose names end in `Template` to match the menu bar. */
 export function templateIcon(
   state: TrayState,
   size: (typeof TEMPLATE_SIZES)[number] = TEMPLATE_SIZES[0],

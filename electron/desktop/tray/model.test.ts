@@ -10,12 +10,12 @@ const none = { printing: 0, waiting: 0 };
 const viewOf = (fields: Partial<Health>, counts = none) => trayView(ENGLISH, aHealth(fields), counts);
 const labels = ({ menu }: TrayView) => menu.flatMap((item) => ('label' in item ? item.label : []));
 
-describe('the tray', () => {
+describe("trayView", () => {
   it.each(['well', 'degraded', 'alone', 'readingOnly', 'starting'] as const)('has an icon for %s', (mode) => {
     expect(viewOf({ mode }).icon).toBe(mode);
   });
 
-  it('of a shop that is well says how much may fail, what is to do, and offers the window and the end', () => {
+  it("shows fault tolerance, job counts and actions when healthy", () => {
     const view = viewOf({}, { printing: 2, waiting: 5 });
     expect(view.tooltip).toBe('Print shop: The shop keeps running if any one workstation goes offline.');
     expect(view.menu).toEqual([
@@ -30,7 +30,7 @@ describe('the tray', () => {
     ]);
   });
 
-  it('of a shop with nothing to spare names who is missing, and says what its own leaving would do', () => {
+  it("names the missing workstation and warns about quitting when degraded", () => {
     expect(labels(viewOf({ mode: 'degraded', mayFail: 0, members: members('Laser-PC') }))).toEqual([
       'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
       'To fix this, turn on Laser-PC or check the network.',
@@ -42,33 +42,33 @@ describe('the tray', () => {
     ]);
   });
 
-  it('of a shop that takes no changes names those of whom some must come back', () => {
+  it("names the workstations needed for a quorum when read-only", () => {
     const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
     const view = viewOf({ mode: 'readingOnly', members: members('Workshop', 'Laser-PC'), waitingFor });
     expect(view.tooltip).toBe('Print shop: Read-only: waiting for Workshop or Laser-PC.');
     expect(labels(view)).toContain('To fix this, turn on Workshop or Laser-PC or check the network.');
   });
 
-  it('of a shop whose workstations contradict each other names those who would decide it', () => {
+  it("names the workstations that could resolve conflicting data", () => {
     const view = viewOf({ mode: 'readingOnly', contradicted: true, members: members('Laser-PC') });
     expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
     expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
 
-  it('says who wants to join, for as long as that waits', () => {
+  it("lists pending join requests", () => {
     const request = { id: 'r', name: 'Laser-PC', host: '10.0.0.9', digits: '123456' };
     const membership = { requests: [request], invitations: [], reasons: [] };
     expect(labels(viewOf({ membership }))).toContain('Laser-PC wants to join.');
   });
 
-  it('asks for nothing where waiting is all that helps', () => {
+  it("suggests no fix when the user can only wait", () => {
     expect(labels(viewOf({ mode: 'readingOnly' })).join()).not.toMatch('To fix this');
     expect(labels(viewOf({ mode: 'starting', members: members('Workshop') })).join()).not.toMatch(
       'To fix this',
     );
   });
 
-  it('speaks the language that it is given', () => {
+  it("uses the given language", () => {
     const german = createWords({ language: 'de', locale: 'de' });
     const view = trayView(
       german,
@@ -86,7 +86,7 @@ describe('the tray', () => {
     ]);
   });
 
-  it('counts no jobs of a workstation without a shop', () => {
+  it("omits job counts without a shop", () => {
     const view = trayView(ENGLISH, NO_SHOP, none);
     expect(view.icon).toBe('starting');
     expect(labels(view)).toEqual([
@@ -96,7 +96,7 @@ describe('the tray', () => {
     ]);
   });
 
-  it('tells what somebody should read about this workstation’s disk, but no more than two of it', () => {
+  it("shows at most two health warnings", () => {
     const findings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
       (what) => ({ code: 'records', what }) as const,
     );
@@ -107,7 +107,7 @@ describe('the tray', () => {
   });
 });
 
-it('the tray of a workstation that does not run says why', () => {
+it("failedView shows why the workstation is not running", () => {
   const view = failedView(ENGLISH, 'the disk is full\nand more');
   expect(view.icon).toBe('readingOnly');
   expect(view.tooltip).toBe('PrintRaft is not running: the disk is full and more');
@@ -119,7 +119,7 @@ it('the tray of a workstation that does not run says why', () => {
   ]);
 });
 
-describe('whatever names and states there are, the tray', () => {
+describe("trayView with arbitrary names and states", () => {
   const name = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 90 }),
     fc.constantFrom('A & B', '_x_', '<img src="http://x/">', 'a\u202eb', '\n\n', ''),
@@ -156,7 +156,7 @@ describe('whatever names and states there are, the tray', () => {
     );
   });
 
-  it('always offers the window first and the end last', () => {
+  it("always puts Show first and Quit last", () => {
     fc.assert(
       fc.property(health, counts, (told, jobs) => {
         const offered = trayView(ENGLISH, told, jobs).menu.flatMap((item) =>

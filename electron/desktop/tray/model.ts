@@ -1,4 +1,4 @@
-/** What the tray shows, as data: a pure function of how the shop is and of what it has to do. */
+/** The tray's view model, a pure function of health and job counts. */
 import type { TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import { findingWords, shopWords, whoHelps } from '../../../shared/contract/health-words.ts';
@@ -16,7 +16,7 @@ export type TrayItem =
 export type TrayView = Readonly<{ icon: TrayState; tooltip: string; menu: readonly TrayItem[] }>;
 
 const NAME = 24;
-/** Windows keeps 127 characters of a tooltip. */
+/** Windows truncates tooltips to 127 characters. */
 const TOOLTIP = 127;
 const LABEL = 100;
 const FINDINGS = 2;
@@ -28,17 +28,17 @@ const ICON: Readonly<Record<Mode, TrayState>> = {
   alone: 'alone',
   readingOnly: 'readingOnly',
   starting: 'starting',
-  // There is nothing yet that could be well or not.
+  // There is no shop health to show yet.
   noShop: 'starting',
 };
 
-/** Until the first health is known. */
+/** Shown until the first health report. */
 export function startingView(words: Words): TrayView {
   const sentence = words.t('actions.tray.starting');
   return { icon: 'starting', tooltip: sentence, menu: [text(sentence), SEPARATOR, ...actions(words, null)] };
 }
 
-/** No workstation runs here, for this reason: nothing can be changed from here. */
+/** Shown when no workstation is running. */
 export function failedView(words: Words, reason: string): TrayView {
   const { t } = words;
   return {
@@ -74,23 +74,22 @@ export function trayView(words: Words, told: Health, counts: JobCounts): TrayVie
   };
 }
 
-function text(words: string): TrayItem {
-  return { kind: 'text', label: asLabel(oneLine(words, LABEL)) };
+function text(label: string): TrayItem {
+  return { kind: 'text', label: asLabel(oneLine(label, LABEL)) };
 }
 
-/** The window first, the end last. */
+/** In menu order. */
 const OFFERED = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly TrayAction[];
-/** There is nothing to see or to print yet. */
 const WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
 
-/** @param mode null: no workstation runs */
+/** @param mode null if no workstation is running */
 function actions({ t }: Words, mode: Mode | null): readonly TrayItem[] {
   const hasShop = mode !== null && mode !== 'noShop';
   return OFFERED.filter((action) => hasShop || WITHOUT_SHOP.includes(action)).map((action) => ({
     kind: 'action',
     action,
     label: asLabel(
-      // With no failure to spare, this workstation's leaving is the one too many.
+      // Quitting would cost a degraded shop its quorum.
       action === 'quit' && mode === 'degraded' ? t('actions.tray.quitLast') : t(`actions.names.${action}`),
     ),
   }));

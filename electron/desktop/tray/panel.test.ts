@@ -3,7 +3,7 @@ import { awaitPanel } from './panel.ts';
 
 const NEVER_MS = 60_000;
 
-/** What is called, in its order, until `count` calls were made. */
+/** Resolves with the names of the first `count` callbacks, in order. */
 function calls(
   count: number,
   command: [string, ...string[]],
@@ -21,17 +21,17 @@ function calls(
   });
 }
 
-describe('the wait for a panel', () => {
-  it('ends at once where one is there', async () => {
+describe("awaitPanel", () => {
+  it("is ready immediately if a panel exists", async () => {
     expect(await calls(1, ['true'], NEVER_MS)).toEqual(['ready']);
   });
 
-  it('ends at once where nothing can tell', async () => {
+  it("is ready immediately if detection fails", async () => {
     expect(await calls(1, ['/no/such/program'], NEVER_MS)).toEqual(['ready']);
     expect(await calls(1, ['false'], NEVER_MS)).toEqual(['ready']);
   });
 
-  it('ends after a moment where there is none, and notices one that comes later', async () => {
+  it("is ready after the timeout and reports a panel that starts later", async () => {
     expect(await calls(2, ['sleep', '0.3'], 0)).toEqual(['ready', 'late']);
   });
 });

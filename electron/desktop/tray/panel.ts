@@ -1,23 +1,23 @@
 /**
- * Whether a Linux desktop has a panel that shows icons: the owner of org.kde.StatusNotifierWatcher on
- * the session's bus. Electron does not tell, so glib's `gdbus wait` does, which every GTK desktop has;
- * where it is missing the icon is put up at once and no later panel is noticed.
+ * Detects a Linux tray panel, the owner of org.kde.StatusNotifierWatcher on the session bus. Electron does
+ * not expose this, so GLib's `gdbus wait` is used. Without it the icon is created immediately and a late
+ * panel goes unnoticed.
  */
 import { spawn } from 'node:child_process';
 
 export type PanelWait = Readonly<{
-  /** Put the icon up: a panel is there, or was not there soon enough to wait for it. Called once. */
+  /** Called once, when a panel is found or the wait times out. */
   ready: () => void;
-  /** A panel has come after `ready`. Called at most once. */
+  /** Called at most once, if a panel appears after `ready`. */
   late: () => void;
 }>;
 
-/** A panel comes with the login or, for this session, hardly ever: nobody waits longer than 5 min for one. */
+/** Gives up after 5 min: a panel rarely appears that long after login. */
 const WAIT = ['gdbus', 'wait', '--session', '--timeout', '300', 'org.kde.StatusNotifierWatcher'] as const;
-/** After this the icon is put up without a panel, for desktops with a tray of the older kind. */
+/** After this the icon is created anyway, for desktops with a legacy tray. */
 const PATIENCE_MS = 500;
 
-/** Calls back in a later turn; returns how to stop. */
+/** Always calls back asynchronously. Returns a function that cancels the wait. */
 export function awaitPanel(
   { ready, late }: PanelWait,
   command: readonly [string, ...string[]] = WAIT,

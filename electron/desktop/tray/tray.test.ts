@@ -8,7 +8,7 @@ import { trayView } from './model.ts';
 import type { PanelWait } from './panel.ts';
 import { openTray, type TrayKit } from './tray.ts';
 
-/** Electron's part, that writes down what is asked of it. */
+/** Opens a tray on a fake Electron adapter that records its calls. */
 function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
   const calls: string[] = [];
   let menu: MenuItemConstructorOptions[] = [];
@@ -62,7 +62,7 @@ function desk(platform: NodeJS.Platform = 'win32', { broken = false } = {}) {
     panel: () => panel!,
     menu: () => menu,
     click: () => click,
-    /** What was asked since the last time. */
+    /** Returns and clears the recorded calls. */
     calls: () => calls.splice(0),
   };
 }
@@ -71,8 +71,8 @@ const press = (menu: MenuItemConstructorOptions[], label: string) =>
   (menu.find((item) => item.label === label)!.click as () => void)();
 const well = trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 });
 
-describe('the tray icon', () => {
-  it('is there from the start, and says so', () => {
+describe("openTray", () => {
+  it("starts with the starting view", () => {
     expect(desk().calls()).toEqual([
       'create /icons/tray-starting.png',
       'tooltip PrintRaft is starting.',
@@ -80,7 +80,7 @@ describe('the tray icon', () => {
     ]);
   });
 
-  it('is touched where something has changed, and nowhere else', () => {
+  it("updates only the parts that changed", () => {
     const { tray, calls } = desk();
     calls();
     tray.show(well);
@@ -91,7 +91,7 @@ describe('the tray icon', () => {
     expect(calls()).toEqual(['menu']);
   });
 
-  it('leads to the window, to a new job, to the wall and to the end', () => {
+  it("dispatches menu actions and clicks", () => {
     const { tray, menu, click, done } = desk();
     press(menu(), 'Show PrintRaft');
     tray.show(well);
@@ -102,7 +102,7 @@ describe('the tray icon', () => {
     expect(done).toEqual(['show', 'newJob', 'wall', 'quit', 'show']);
   });
 
-  it('is a template on macOS, where a click opens its menu and nothing else', () => {
+  it("uses template icons and no click handler on macOS", () => {
     const { tray, calls, click } = desk('darwin');
     expect(calls()[0]).toBe('create /icons/tray-startingTemplate.png');
     tray.show(well);
@@ -110,7 +110,7 @@ describe('the tray icon', () => {
     expect(click()).toBeNull();
   });
 
-  it('goes with the app', () => {
+  it("destroys the icon on close", () => {
     const { tray, calls } = desk();
     tray.show(well);
     calls();
@@ -119,7 +119,7 @@ describe('the tray icon', () => {
     expect(calls()).toEqual(['destroy']);
   });
 
-  it('that the desktop does not have stops nobody', () => {
+  it("logs instead of throwing if the icon cannot be created", () => {
     const { tray, said } = desk('win32', { broken: true });
     tray.show(well);
     tray.close();
@@ -127,8 +127,8 @@ describe('the tray icon', () => {
   });
 });
 
-describe('on Linux the tray icon', () => {
-  it('waits a moment for a panel, and then shows what is so by then', () => {
+describe("openTray on Linux", () => {
+  it("waits for a panel, then shows the latest view", () => {
     const { tray, calls, panel } = desk('linux');
     tray.show(well);
     expect(calls()).toEqual([]);
@@ -136,7 +136,7 @@ describe('on Linux the tray icon', () => {
     expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${well.tooltip}`, 'menu']);
   });
 
-  it('is put up anew for a panel that came later', () => {
+  it("recreates the icon for a late panel", () => {
     const { tray, calls, panel } = desk('linux');
     panel().ready();
     tray.show(well);
@@ -148,11 +148,11 @@ describe('on Linux the tray icon', () => {
   });
 });
 
-describe('the tray of a workstation', () => {
+describe("syncTray", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it('shows how it is, follows its health and its jobs, and pauses between changes', () => {
+  it("shows the current state and throttles health and job updates", () => {
     const workstation = new FakeWorkstation();
     const shown: ReturnType<typeof trayView>[] = [];
     const stop = followTray(ENGLISH, workstation, { show: (view) => shown.push(view) });

@@ -1,4 +1,4 @@
-/** The tray as the desktop has it: touched only where what it shows has changed. It never fails its caller. */
+/** Renders a view to the native tray, updating only what changed. Errors are logged, not thrown. */
 import { join } from 'node:path';
 import type { Menu, MenuItemConstructorOptions, NativeImage, Tray } from 'electron';
 import type { Logger } from '../../logging/logger.ts';
@@ -7,7 +7,7 @@ import type { Words } from '../../../shared/words/words.ts';
 import { startingView, type TrayAction, type TrayItem, type TrayView } from './model.ts';
 import { awaitPanel, type PanelWait } from './panel.ts';
 
-/** What is used of Electron, handed in. */
+/** The injected Electron APIs. */
 export type TrayKit = Readonly<{
   createTray: (
     image: NativeImage,
@@ -20,11 +20,11 @@ export type TrayOptions = Readonly<{
   kit: TrayKit;
   words: Words;
   platform: NodeJS.Platform;
-  /** The folder of icons that the build draws. */
+  /** Directory of the generated icons. */
   icons: string;
   act: Readonly<Record<TrayAction, () => void>>;
   log: Logger;
-  /** How it is noticed that the desktop has a panel for icons; Linux only. */
+  /** Overrides Linux panel detection. */
   panel?: (events: PanelWait) => () => void;
 }>;
 
@@ -34,8 +34,8 @@ export type OpenTray = Readonly<{
 }>;
 
 /**
- * Puts the icon up. On Linux it is put up anew when the panel that shows icons starts later than the app, as
- * happens at login: Chromium looks for one once (and registers again by itself only where one was there before).
+ * Creates the tray icon. On Linux it is recreated if the panel starts after the app, as can happen at login:
+ * Chromium looks for a panel once and only re-registers if it found one.
  */
 export function openTray(options: TrayOptions): OpenTray {
   const { kit, platform, icons, act, log, words } = options;
@@ -69,7 +69,7 @@ export function openTray(options: TrayOptions): OpenTray {
       remove();
       tray = kit.createTray(image(view));
       shown = { icon: view.icon };
-      // macOS opens the menu on a click, and would do both.
+      // On macOS a click already opens the menu.
       if (!isMac) tray.on('click', act.show);
     } catch (cause) {
       log.warn({ err: cause }, 'Could not create the tray icon.');

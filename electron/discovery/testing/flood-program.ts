@@ -1,8 +1,7 @@
 /**
- * Sends packets to the group as fast as they go: `foreign` (a busy network's), `self` (the one whose name leads to
- * itself), `fuzz` (valid ones with bytes changed) or `many` (workstations that do not exist), so many of them,
- * in turn from each of the addresses. Or `listen`: prints what comes, as hexadecimal, with the port that it came from.
- * Arguments: kind, count, addresses.
+ * Floods the mDNS group, sending from each address in turn. Arguments: kind, count, addresses.
+ * Kinds: `foreign` (other services), `self` (a self-referencing name), `fuzz` (mutated packets) and `many`
+ * (fake workstations). `listen` instead prints each received packet's source port and hex bytes.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
@@ -11,10 +10,10 @@ import { announcementPacket, foreignPacket, header, queryPacket } from './packet
 
 const [kind = '', count = '0', addresses = ''] = process.argv.slice(2);
 const [GROUP, PORT] = ['224.0.0.251', 5353];
-/** Packets that are handed over in one turn. */
+/** Packets sent per event loop turn. */
 const BATCH = 50;
 
-/** Repeatable numbers below 2³². (mulberry32) */
+/** Seeded 32-bit PRNG (mulberry32). */
 function random(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -59,7 +58,7 @@ async function open(address: string): Promise<Socket> {
   return socket;
 }
 
-/** Resolves once it is on its way, or certain not to be. */
+/** Resolves once the send has succeeded or failed. */
 function send(n: number): Promise<void> {
   return new Promise((resolve) => {
     sockets[n % sockets.length]?.send(packet(n), PORT, GROUP, () => resolve());

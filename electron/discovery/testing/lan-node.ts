@@ -1,4 +1,4 @@
-/** A process of node-program.ts on some computer, as a test speaks with it. */
+/** Controls a node-program.ts process on a virtual host. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { RunningProcess } from '../../testing/running-process.ts';
 import { until } from '../../testing/until.ts';
@@ -7,10 +7,9 @@ import type { Announcement, Sighting } from '../types.ts';
 import type { Host } from './namespaces.ts';
 import type { Command, Stats } from './node-program.ts';
 
-/** How long a machine that has much else to do may need for what takes a moment. */
+/** Generous, to allow for a loaded machine. */
 const PATIENCE_MS = 30_000;
 
-/** What a workstation of that name says. */
 export function saying(node: string, more: Partial<Announcement> = {}): Announcement {
   return { clusterId: 'c-1', shop: 'Test shop', node, name: `Workstation ${node}`, port: 7_100, ...more };
 }
@@ -42,25 +41,25 @@ export class LanNode {
     this.tell({ do: 'announce', announcement });
   }
 
-  /** Whom it sees, as it said last. */
+  /** The peers that the node last reported. */
   seen(): readonly Sighting[] {
     const [line] = /^seen .*\n(?![^]*^seen .*\n)/m.exec(this.#process.stdout) ?? [];
     return line === undefined ? [] : (JSON.parse(line.slice('seen '.length)) as Sighting[]);
   }
 
-  /** How often it told of a change. */
+  /** Number of change notifications so far. */
   changes(): number {
     return this.#process.stdout.match(/^seen /gm)?.length ?? 0;
   }
 
-  /** Resolves with the milliseconds until it sees exactly these. */
+  /** Waits until the node sees exactly these peers. Returns the elapsed ms. */
   async sees(nodes: readonly string[], limitMs = PATIENCE_MS): Promise<number> {
     const wanted = [...nodes].sort().join();
     const names = () => this.seen().map(({ node }) => node);
     return this.#when(`${wanted} seen`, () => names().sort().join() === wanted, names, limitMs);
   }
 
-  /** Resolves with the milliseconds until it sees that one at these hosts, in that order. */
+  /** Waits until the node sees the peer at these hosts, in this order. Returns the elapsed ms. */
   async seesAt(node: string, hosts: readonly string[]): Promise<number> {
     const of = () => this.seen().find((sighting) => sighting.node === node)?.hosts ?? [];
     return this.#when(`${node} at ${hosts.join()}`, () => of().join() === hosts.join(), of, PATIENCE_MS);
@@ -73,7 +72,7 @@ export class LanNode {
     return JSON.parse(line) as Stats;
   }
 
-  /** Stops it cleanly. Resolves with the milliseconds that this took. */
+  /** Stops discovery gracefully. Returns the elapsed ms. */
   async stop(): Promise<number> {
     this.tell({ do: 'stop' });
     const [, ms] = await this.#process.said(/^stopped (\d+)$/m);
@@ -84,14 +83,14 @@ export class LanNode {
     return this.#process.kill('SIGKILL');
   }
 
-  /** Its open UDP sockets. */
+  /** Number of open UDP sockets. */
   sockets(): number {
     const table = readFileSync(`/proc/${this.pid}/net/udp`, 'utf8').trim().split('\n').slice(1);
     const names = new Set(table.map((line) => `socket:[${line.trim().split(/\s+/)[9] ?? ''}]`));
     return this.#descriptors().filter((target) => names.has(target)).length;
   }
 
-  /** Its open files of any kind. */
+  /** Number of open file descriptors. */
   files(): number {
     return this.#descriptors().length;
   }
@@ -102,7 +101,7 @@ export class LanNode {
       try {
         return [readlinkSync(`${directory}/${fd}`)];
       } catch {
-        return []; // Closed meanwhile.
+        return []; // Already closed.
       }
     });
   }
@@ -123,7 +122,7 @@ export class LanNode {
   }
 }
 
-/** Starts one there; resolves once it listens to commands. */
+/** Starts a node on the host and waits until it accepts commands. */
 export async function startNode(
   program: string,
   host: Host,

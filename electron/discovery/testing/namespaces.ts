@@ -1,4 +1,4 @@
-/** Computers and switches of a test's own: network namespaces, joined by virtual cables. Root's, on Linux. */
+/** Virtual hosts and switches: network namespaces joined by veth pairs. Requires root on Linux. */
 import { execFileSync } from 'node:child_process';
 import { RunningProcess } from '../../testing/running-process.ts';
 
@@ -10,13 +10,13 @@ function works(): boolean {
     ip('netns', 'list');
     return true;
   } catch (cause) {
-    throw new Error('These tests need the command ip, of the package iproute2.', { cause });
+    throw new Error('These tests need the ip command from iproute2.', { cause });
   }
 }
 
-/** Whether this user may make networks. Says so where not. */
+/** Whether this user can create network namespaces. A warning is printed if not. */
 export const mayMakeNetworks = works();
-if (!mayMakeNetworks) console.warn('NOT TESTED: networks of a test’s own can be made by root on Linux only.');
+if (!mayMakeNetworks) console.warn('NOT TESTED: network namespaces require root on Linux.');
 
 let made = 0;
 const alive = new Set<string>();
@@ -35,14 +35,14 @@ function removeNamespace(name: string): void {
   ip('netns', 'del', name);
 }
 
-// A test run that ends early leaves no networks behind.
+// Clean up even if the test run ends early.
 process.on('exit', () => {
   for (const name of [...alive]) removeNamespace(name);
 });
 
 let ports = 0;
 
-/** A switch without a name, an address or a way out. */
+/** An isolated layer 2 switch. */
 export class Switch {
   readonly namespace = makeNamespace();
   #isSplit = false;
@@ -52,7 +52,7 @@ export class Switch {
     ip('-n', this.namespace, 'link', 'set', 'br0', 'up');
   }
 
-  /** Moves one who is plugged in to one of two halves, between which nothing passes; all begin in A. */
+  /** Moves a port to one side of a partition. All ports start on side A. */
   put(port: string, half: 'A' | 'B'): void {
     const bridge = half === 'A' ? 'br0' : 'br1';
     if (half === 'B' && !this.#isSplit) {
@@ -63,7 +63,7 @@ export class Switch {
     ip('-n', this.namespace, 'link', 'set', port, 'master', bridge, 'up');
   }
 
-  /** Packets that all who are plugged in have sent. */
+  /** Total packets sent by the connected hosts. */
   packets(): number {
     const links = JSON.parse(
       ip('-n', this.namespace, '-s', '-j', 'link', 'show', 'master', 'br0').toString(),
@@ -76,13 +76,16 @@ export class Switch {
   }
 }
 
-/** A computer in no network; only loopback is up. */
+/** A host that starts with only loopback. */
 export class Host {
   readonly namespace = makeNamespace();
   readonly #processes: RunningProcess[] = [];
   readonly #cables = new Map<string, Readonly<{ into: Switch; port: string }>>();
 
-  /** Plugs in a cable. @param address with its prefix: `10.77.0.1/24` */
+  /**
+   * Connects the host to a switch.
+   * @param address in CIDR notation: `10.77.0.1/24`
+   */
   plug(into: Switch, address: string, name = 'eth0'): void {
     ports += 1;
     const port = `port${ports}`;
@@ -94,38 +97,41 @@ export class Host {
     ip('-n', this.namespace, 'link', 'set', name, 'up');
   }
 
-  /** As `plug`, with an adapter that nothing tells from the next one plugged in so. Before it, IPv6 is to be off. */
+  /**
+   * Like `plug`, but with a fixed MAC address, so that successive adapters look identical. Disable IPv6
+   * first.
+   */
   plugTwin(into: Switch, address: string, name = 'eth0'): void {
     this.plug(into, address, name);
     ip('-n', this.namespace, 'link', 'set', name, 'address', '02:00:00:00:77:01');
   }
 
-  /** Adapters that are plugged in from now on speak no IPv6, and so say nothing by themselves. */
+  /** Disables IPv6 on adapters added later, so that they send no traffic of their own. */
   withoutIPv6(): this {
     const setting = 'net.ipv6.conf.default.disable_ipv6=1';
     ip('netns', 'exec', this.namespace, 'sysctl', '-qw', setting);
     return this;
   }
 
-  /** Moves its cable to one half of the switch. */
+  /** Moves the host to one side of the switch's partition. */
   side(half: 'A' | 'B', name = 'eth0'): void {
     const cable = this.#cables.get(name);
     cable?.into.put(cable.port, half);
   }
 
-  /** The switch passes it no multicast, as many access points do. */
+  /** Blocks multicast to this host, as many access points do. */
   withoutMulticast(name = 'eth0'): void {
     const cable = this.#cables.get(name);
     const setting = ['type', 'bridge_slave', 'mcast_flood', 'off'];
     if (cable !== undefined) ip('-n', cable.into.namespace, 'link', 'set', cable.port, ...setting);
   }
 
-  /** Takes the interface out, cable and all. */
+  /** Removes the interface. */
   unplug(name = 'eth0'): void {
     ip('-n', this.namespace, 'link', 'del', name);
   }
 
-  /** Gets another address, as from DHCP. */
+  /** Changes the address, as DHCP would. */
   readdress(address: string, name = 'eth0'): void {
     ip('-n', this.namespace, 'addr', 'flush', 'dev', name);
     ip('-n', this.namespace, 'addr', 'add', address, 'dev', name);
@@ -135,37 +141,37 @@ export class Host {
     ip('-n', this.namespace, 'addr', 'add', address, 'dev', name);
   }
 
-  /** A way out of the network, by somebody who need not be there. */
+  /** Adds a default route. The gateway need not exist. */
   route(via: string): void {
     ip('-n', this.namespace, 'route', 'add', 'default', 'via', via);
   }
 
-  /** Nobody's connection to that port of it comes about, as behind a firewall. Those that it opens itself do. */
+  /** Blocks inbound connections to the port, as a firewall would. Outbound connections still work. */
   shut(port: number): void {
     ip('-n', this.namespace, 'rule', 'add', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
   }
 
-  /** Takes `shut` back. */
+  /** Undoes `blockPort`. */
   reopen(port: number): void {
     ip('-n', this.namespace, 'rule', 'del', 'ipproto', 'tcp', 'sport', `${port}`, 'blackhole');
   }
 
-  /** Gets a bridge that leads nowhere, with the address that Docker gives it on every computer. */
+  /** Adds a dead-end `docker0` interface with the address that Docker uses on every machine. */
   installDocker(): void {
     ip('-n', this.namespace, 'link', 'add', 'docker0', 'type', 'veth', 'peer', 'name', 'container');
     ip('-n', this.namespace, 'addr', 'add', '172.17.0.1/16', 'dev', 'docker0');
     for (const name of ['docker0', 'container']) ip('-n', this.namespace, 'link', 'set', name, 'up');
   }
 
-  /** Takes loopback down too. */
+  /** Takes loopback down. */
   isolate(): void {
     ip('-n', this.namespace, 'link', 'set', 'lo', 'down');
   }
 
-  /** Starts a program there. */
+  /** Starts a program on this host. */
   run(file: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): RunningProcess {
     const inside = ['netns', 'exec', this.namespace, file, ...args];
-    // Node would read all public authorities before it runs anything, and nobody here could show one's certificate.
+    // Node would load all public CAs at startup, and none is needed here.
     const child = new RunningProcess('ip', inside, {
       stdin: true,
       env: { NODE_EXTRA_CA_CERTS: undefined, ...env },
@@ -174,7 +180,7 @@ export class Host {
     return child;
   }
 
-  /** Kills all that runs there, and removes it. */
+  /** Kills the host's processes and removes its namespace. */
   async remove(): Promise<void> {
     await Promise.all(this.#processes.map((child) => child.kill()));
     removeNamespace(this.namespace);

@@ -1,6 +1,6 @@
 /**
- * A process that finds others and is found. Its argument is the options as JSON; each line of stdin is a command
- * as JSON, and each line of stdout says something: `seen` and who, after each change; `stats`; `stopped`.
+ * Runs discovery in its own process. Takes the options as a JSON argument and reads one JSON command per line
+ * from stdin. Prints `seen` with the peers after each change, `stats` and `stopped`.
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
@@ -13,16 +13,16 @@ export type Command =
 
 export type Stats = Readonly<{
   drops: Readonly<Record<string, number>>;
-  /** Milliseconds since `measure`. */
+  /** Event loop delay in ms since `measure`. */
   delay: Readonly<{ p99: number; max: number }>;
-  /** Bytes that are in use after everything that is not was collected. */
+  /** Heap bytes in use after garbage collection. */
   heap: number;
 }>;
 
 const say = (what: string, value: unknown) => void process.stdout.write(`${what} ${JSON.stringify(value)}\n`);
 const discovery = createDiscovery(JSON.parse(process.argv[2] ?? '{}') as DiscoveryOptions);
 discovery.watch(() => say('seen', discovery.seen()));
-// Holds nothing back: the product's own timers and sockets keep no process alive.
+// Like discovery's own timers and sockets, this does not keep the process alive.
 const delay = monitorEventLoopDelay({ resolution: 1 });
 
 function stats(): Stats {

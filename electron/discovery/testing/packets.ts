@@ -1,4 +1,4 @@
-/** Datagrams of multicast DNS, valid and otherwise, made without the product's own writer. */
+/** Builds valid and invalid mDNS datagrams independently of the production encoder. */
 
 type Header = Readonly<{ flags?: number; questions?: number; answers?: number; additional?: number }>;
 
@@ -25,7 +25,7 @@ export function record(owner: string, type: number, data: Buffer, ttl = 120): Bu
   return Buffer.concat([name(owner), fixed, data]);
 }
 
-/** Somebody asks for workstations. */
+/** A browse query for workstations. */
 export function queryPacket(service = '_printraft._tcp.local'): Buffer {
   return Buffer.concat([header({ questions: 1 }), name(service), Buffer.from([0, 12, 0, 1])]);
 }
@@ -39,7 +39,7 @@ type Said = Readonly<{
   extra?: readonly string[];
 }>;
 
-/** A workstation says that it is there. */
+/** A workstation's announcement. */
 export function announcementPacket(said: Said = {}): Buffer {
   const {
     node = 'node-1',
@@ -65,7 +65,7 @@ export function announcementPacket(said: Said = {}): Buffer {
   ]);
 }
 
-/** A paper printer says that it is there. */
+/** An office printer's announcement. */
 export function foreignPacket(instance = 'Office'): Buffer {
   const service = '_ipp._tcp.local';
   return Buffer.concat([

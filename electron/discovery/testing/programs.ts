@@ -1,4 +1,4 @@
-/** Builds the programs that these tests run, as the product is built: packages and all in one file. */
+/** Bundles the test programs with their dependencies, as the production build does. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 
 export type Programs = Readonly<{
-  /** Finds and is found: see node-program.ts. */
+  /** Path of the built node-program.ts. */
   node: string;
-  /** Sends packets that nobody asked for: see flood-program.ts. */
+  /** Path of the built flood-program.ts. */
   flood: string;
   remove: () => Promise<void>;
 }>;

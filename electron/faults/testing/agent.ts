@@ -1,7 +1,7 @@
 /**
- * Clients of the workstation on this computer, in a process of their own, since nobody else reaches its loopback:
- * `agent.ts HOST:PORT FIRST CLIENTS`. Each writes and reads registers in a closed loop, and what it asked and heard
- * is printed (`talk.ts`). It ends when its stdin does.
+ * Runs clients inside a workstation's network namespace, the only place its loopback is reachable from.
+ * Usage: `agent.ts HOST:PORT FIRST CLIENTS`. Each client writes and reads registers in a closed loop and
+ * prints its operations (`agent-protocol.ts`). Exits when stdin closes.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { WebSocket } from 'ws';
@@ -10,11 +10,11 @@ import { type Line, REGISTERS } from './talk.ts';
 
 const [place = '', first = '0', count = '1'] = process.argv.slice(2);
 const url = `http://${place}`;
-/** Longer than a workstation may take to say that it does not know. */
+/** Longer than a workstation may take to report an unknown outcome. */
 const SILENCE_MS = 15_000;
-/** Between attempts where nobody is there. */
+/** Delay before retrying after a failure. */
 const AGAIN_MS = 50;
-/** A person's pace, and a checker's: what overlaps in time has to be tried in every order. */
+/** Limits concurrency, because the checker has to try overlapping operations in every order. */
 const PACE_MS = 20;
 
 let ending = false;
@@ -29,7 +29,7 @@ function print(client: number, input: RegisterInput, called: number, output: Reg
 
 type Fate = 'done' | 'unknown' | 'failed';
 
-/** One console's connection; a new one where it is gone. */
+/** A web UI WebSocket client that reconnects on demand. */
 class Console {
   #socket: WebSocket | null = null;
   #last = 0;
@@ -66,7 +66,7 @@ class Console {
         if (this.#socket === socket) this.#socket = null;
         const waiting = [...this.#waiting.values()];
         this.#waiting.clear();
-        // What was on its way may have been carried out.
+        // In-flight commands may have been applied.
         for (const tell of waiting) tell('unknown');
         resolve(null);
       });
@@ -99,7 +99,7 @@ async function write(console: Console, client: number, n: number): Promise<void>
   else print(client, input, called, fate === 'done' ? { value: null } : null);
 }
 
-/** One list tells of every register. */
+/** Reads all registers with one list request. */
 async function read(client: number): Promise<void> {
   const called = now();
   try {
@@ -111,7 +111,7 @@ async function read(client: number): Promise<void> {
       print(client, { kind: 'read', name }, called, { value: model === 'new' ? null : model });
     }
   } catch {
-    // A read without an answer tells nothing.
+    // A failed read adds nothing to the history.
     await pause(AGAIN_MS);
   }
 }

@@ -1,4 +1,4 @@
-/** What stopped workstations hold on their disks, applied as they would: to be compared index by index. */
+/** Replays a stopped workstation's log from disk so that digests can be compared at a given index. */
 import { recordsOf } from '../../in-directory.ts';
 import { Machine } from '../../replica/machine.ts';
 import { loadSnapshot } from '../../replica/snapshots.ts';
@@ -6,7 +6,7 @@ import { openStorage } from '../../storage/open.ts';
 
 export type Held = Readonly<{ last: number; digestAt: (index: number) => string }>;
 
-/** @param data the data directory of a workstation that has ended */
+/** @param data data directory of a stopped workstation */
 export async function heldBy(data: string): Promise<Held> {
   const storage = await openStorage(recordsOf(data));
   try {

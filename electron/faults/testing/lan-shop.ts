@@ -1,4 +1,4 @@
-/** Five workstations, each on a computer of its own on one LAN, that can be cut, frozen and killed. */
+/** Five workstations on one virtual LAN, each on its own host that can be partitioned, frozen or killed. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -15,13 +15,13 @@ import { until } from '../../testing/until.ts';
 import { REGISTERS } from './talk.ts';
 
 const SIZE = 5;
-/** Of each one's disk: some segments of the log, and the reserve. */
+/** Disk size per host: a few log segments plus the reserve. */
 const DISK_MIB = 64;
 const UNSYNCED = fileURLToPath(new URL('../../testing/unsynced.mjs', import.meta.url));
 const AGENT = fileURLToPath(new URL('agent.ts', import.meta.url));
 const CLOCK = fileURLToPath(new URL('../../testing/clock-off.cjs', import.meta.url));
 const TSX = import.meta.resolve('tsx');
-/** For five of them on one machine, which may have much else to do. */
+/** Generous, because five workstations share a machine that may be busy. */
 const PATIENCE_MS = 60_000;
 const http = { host: '127.0.0.1', port: 5100 };
 
@@ -33,7 +33,7 @@ export class Computer {
   readonly #root: string;
   #process: RunningProcess | null = null;
   isFrozen = false;
-  /** Packets that its cable has lost. */
+  /** Number of packets dropped by traffic shaping. */
   lost = 0;
 
   constructor(number: number, lan: Switch, root: string) {
@@ -61,12 +61,12 @@ export class Computer {
     return join(this.#root, `clock-${this.number}`);
   }
 
-  /** From now on its wall clock stands off by so many ms. */
+  /** Offsets the wall clock by the given ms. */
   setClock(offMs: number): Promise<void> {
     return writeFile(this.#clock, String(Math.round(offMs)));
   }
 
-  /** Resolves once it works: started again where it has ended by itself, as one that is still running may be about to. */
+  /** Resolves once the workstation has a leader. Restarts it if it has exited, or exits while waiting. */
   async startAgain(): Promise<void> {
     await until(
       `W${this.number} works`,
@@ -87,7 +87,7 @@ export class Computer {
     await this.#process.said(/ · http:\/\//);
   }
 
-  /** The program is gone at once; with its power, so is what was not synced. */
+  /** Kills the process. A power loss also discards unsynced data. */
   async kill(how: 'program' | 'power', random: () => number): Promise<void> {
     await this.#process?.kill();
     this.isFrozen = false;
@@ -109,7 +109,7 @@ export class Computer {
     this.isFrozen = false;
   }
 
-  /** What this computer sends to that one is lost; what it gets from there is not. */
+  /** Drops packets sent to `to`, but not those received from it. */
   mute(to: Computer): void {
     this.#ip('rule', 'add', 'to', to.address, 'blackhole');
   }
@@ -124,8 +124,8 @@ export class Computer {
   }
 
   /**
-   * Its cable passes so many kilobits a second, and what does not fit into 50 ms of that, or into a queue of so many
-   * bytes, is lost.
+   * Limits bandwidth to `kilobits` per second. Drops packets that overflow a queue of 50 ms, or of `queue`
+   * bytes.
    */
   slow(kilobits: number | null, queue: number | null = null): void {
     const tc = (...args: readonly string[]) =>
@@ -141,7 +141,7 @@ export class Computer {
     }
   }
 
-  /** Joins it to one side of the switch. */
+  /** Connects the host to one side of the switch. */
   plug(side: 'A' | 'B'): void {
     this.#host.side(side);
   }
@@ -160,7 +160,7 @@ export class Computer {
   }
 }
 
-/** Founds it, and writes its registers. */
+/** Bootstraps the shop and creates its registers. */
 export async function openShop(): Promise<readonly Computer[]> {
   const root = await mkdtemp(join(tmpdir(), 'printraft-faults-'));
   const lan = new Switch();
@@ -170,7 +170,7 @@ export async function openShop(): Promise<readonly Computer[]> {
   });
   const computers = Array.from({ length: SIZE }, (_, n) => new Computer(n + 1, lan, root));
   for (const computer of computers) onTestFinished(() => computer.remove());
-  // Small disks of their own, which can be filled.
+  // Small separate disks, so that a fault can fill them.
   for (const { workstation } of computers) {
     await mkdir(workstation.data, { recursive: true });
     mount(workstation.data, `size=${DISK_MIB}m`);
@@ -201,7 +201,7 @@ async function register([first]: readonly Computer[], id: string): Promise<void>
   );
 }
 
-/** All of them know of one leader, and work. */
+/** Waits until every workstation has a leader and accepts writes. */
 export async function untilLed(computers: readonly Computer[]): Promise<void> {
   await until(
     'a leader known to all',

@@ -1,4 +1,4 @@
-/** What is done to a shop, drawn from a seed, one after the other, each undone after a while. */
+/** Injects seeded random faults one at a time and heals each after a while. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../raft/testing/random.ts';
 import { fill, makeRoom } from '../../testing/disks.ts';
@@ -19,13 +19,13 @@ const WEIGHTS: Readonly<Record<Fault, number>> = {
   full: 2,
   clock: 2,
 };
-/** So slow that what was written in a second takes longer than that to arrive. */
+/** Less bandwidth than the write load needs. */
 const KILOBITS = 128;
-/** Room for so little that of what is sent together a part is lost. */
+/** A queue small enough that bursts lose packets. */
 const LOSSY = { kilobits: 2_000, queue: 3_000 };
 const YEAR_MS = 365 * 86_400_000;
 
-/** Draws one, does it, waits for as long as it lasts, and undoes it. Resolves with what it was, in words. */
+/** Injects a random fault, waits, and heals it. Resolves with the fault and its description. */
 export async function disturb(computers: readonly Computer[], random: Random): Promise<[Fault, string]> {
   const fault = random.weighted(WEIGHTS);
   const victims = fault === 'blackout' ? computers : drawn(computers, random.between(1, 2), random);
@@ -76,7 +76,7 @@ export async function disturb(computers: readonly Computer[], random: Random): P
       await each((victim) => victim.startAgain());
       break;
     case 'clock':
-      // It stays as it is: clocks are wrong until somebody sets them.
+      // Not healed: real clocks stay wrong until they are set.
       await each((victim) => victim.setClock((random.next() - 0.5) * 2 * YEAR_MS));
       await pause(lastsMs);
   }

@@ -3,9 +3,9 @@ import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os'
 import { likeliestFirst } from '../../network-cards.ts';
 
 export type MachineNames = Readonly<{
-  /** Of its network cards, IPv4 first; none that needs a zone, since no URL can name one. */
+  /** Interface addresses, IPv4 first. Excludes link-local IPv6, because URLs cannot carry a zone. */
   addresses: readonly string[];
-  /** Lower case: what it calls itself, and the same as mDNS has it. */
+  /** The host name and its mDNS form, in lower case. */
   names: readonly string[];
 }>;
 
@@ -13,7 +13,7 @@ type Interfaces = Readonly<
   Partial<Record<string, readonly Pick<NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]>>
 >;
 
-/** The names of now: a machine may get other addresses at any time. Pure, given both. */
+/** Returns the current names and addresses, which can change at any time. */
 export function machineNames(
   interfaces: Interfaces = networkInterfaces(),
   host: string = hostname(),
@@ -29,19 +29,22 @@ export function machineNames(
   return { addresses: [...new Set([...byFamily('IPv4'), ...byFamily('IPv6')])], names };
 }
 
-/** Letters, digits and hyphens (RFC 1123 §2.1), and no IPv4 address. */
+/** Letters, digits and hyphens (RFC 1123 §2.1), excluding IPv4 addresses. */
 function isDnsName(name: string): boolean {
   const label = '[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?';
   return name.length <= 253 && new RegExp(`^${label}(\\.${label})*$`).test(name) && !/(^|\.)\d+$/.test(name);
 }
 
-/** An IPv4 address as it is known on its own, where a socket for both families tells it as IPv6. */
+/** Strips the zone and unwraps the IPv4-mapped addresses that dual-stack sockets report. */
 export function plainAddress(address: string): string {
   const bare = address.split('%', 1)[0] ?? '';
   return /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(bare)?.[1] ?? bare.toLowerCase();
 }
 
-/** An IPv4 address; of an IPv6 one the first 64 bits, since a machine has the rest to itself (RFC 4291 §2.5.4). */
+/**
+ * Returns an IPv4 address, or the /64 prefix of an IPv6 address, since one host can use all of it (RFC 4291
+ * §2.5.4).
+ */
 export function networkOf(address: string): string {
   const plain = plainAddress(address);
   if (!plain.includes(':')) return plain;

@@ -1,4 +1,4 @@
-/** What those get over the LAN that do not belong there. Each line of docs/security.md has its test here. */
+/** Attacks on the LAN server. */
 import { once } from 'node:events';
 import { connect as connectTcp, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
@@ -15,7 +15,7 @@ let served: ServedLan;
 let token: string;
 let bearer: { authorization: string };
 let cookie: string;
-/** Nothing, and each way to show a good token. */
+/** No credentials, then each way of sending a valid token. */
 const shown = (): Record<string, string>[] => [{}, bearer, { cookie }];
 
 async function serve(options: Parameters<typeof serveLan>[0] = {}): Promise<void> {
@@ -40,7 +40,7 @@ const PATHS = [
 ];
 const wrong = (n = 0) => String(n).padStart(43, 'A');
 
-/** The status with which a WebSocket is refused, or 101. */
+/** Resolves with the status of a WebSocket handshake. */
 function upgrade(headers: Record<string, string>, path = '/console'): Promise<number> {
   const socket = new WebSocket(`wss://${served.own}${path}`, { ...trusting(served.cert), headers });
   onTestFinished(() => socket.terminate());
@@ -54,7 +54,7 @@ function upgrade(headers: Record<string, string>, path = '/console'): Promise<nu
 async function expectNothingDone(): Promise<void> {
   expect(served.solo.shop.printers.size).toBe(0);
   expect(served.solo.watchers).toBe(OWN_WATCHERS);
-  // And whoever belongs here is still served.
+  // Authorised clients are still served.
   const headers = { ...bearer, ...JSON_TYPE };
   expect((await callLan(served, 'POST', '/api/v1/printers', headers, PRINTER)).status).toBe(201);
 }
@@ -66,7 +66,6 @@ async function secure(options: object = {}): Promise<TLSSocket> {
   return socket;
 }
 
-/** Everything that comes back until the connection closes. */
 async function drained(socket: Socket): Promise<string> {
   let received = '';
   socket.setEncoding('utf8').on('data', (chunk: string) => (received += chunk));
@@ -76,7 +75,7 @@ async function drained(socket: Socket): Promise<string> {
 }
 
 describe('without a token', () => {
-  it('nothing is told and nothing is done, whatever the path and method', async () => {
+  it("returns 401 without side effects for every path and method", async () => {
     for (const path of PATHS) {
       const answer = await callLan(served, 'GET', path);
       expect(answer.status, path).toBe(401);
@@ -94,13 +93,13 @@ describe('without a token', () => {
     [{ authorization: 'Basic dXNlcjpwYXNz' }],
     [{ authorization: `Bearer ${wrong()}` }],
     [{ cookie: `__Host-printraft-1=${wrong()}` }],
-  ])('no WebSocket opens with %j', async (headers) => {
+  ])("rejects a WebSocket with %j", async (headers) => {
     expect(await upgrade(headers)).toBe(401);
     expect(await upgrade(headers, '/device')).toBe(401);
     await expectNothingDone();
   });
 
-  it('or with a wrong one, in whatever form, nothing is done', async () => {
+  it("rejects invalid and malformed credentials", async () => {
     const other = token.startsWith('A') ? `B${token.slice(1)}` : `A${token.slice(1)}`;
     const forms: Record<string, string>[] = [
       { authorization: `Bearer ${other}` },
@@ -110,11 +109,11 @@ describe('without a token', () => {
       { authorization: token },
       { authorization: 'Bearer ' },
       { cookie: `__Host-printraft-${served.port}=${other}` },
-      // Of another port of this machine, and one that a page on another path or of plain HTTP could have set.
+      // A cookie for another port, and one that another path or plain HTTP could have set.
       { cookie: `__Host-printraft-1=${token}` },
       { cookie: `printraft-${served.port}=${token}` },
       { cookie: `${cookie}; __Host-printraft-${served.port}=${other}` },
-      // A bad token is not made good by a cookie.
+      // A valid cookie does not excuse an invalid Authorization header.
       { authorization: `Bearer ${other}`, cookie },
       { authorization: 'Basic x', cookie },
     ];
@@ -133,9 +132,9 @@ describe('without a token', () => {
   });
 });
 
-describe('a token in the address', () => {
+describe("token in the URL", () => {
   it.each(['token', 'access_token', 'TOKEN', 'api_key', '%74oken'])(
-    'as %s is refused, even beside a good one',
+    "rejects the parameter %s, even with valid credentials",
     async (name) => {
       for (const headers of shown()) {
         const answer = await callLan(served, 'GET', `/api/v1/jobs?${name}=${token}`, headers);
@@ -147,13 +146,13 @@ describe('a token in the address', () => {
     },
   );
 
-  it('by any other name counts as none', async () => {
+  it("ignores a token in any other parameter", async () => {
     expect((await callLan(served, 'GET', `/api/v1/jobs?x=${token}`)).status).toBe(401);
   });
 });
 
-describe('a device that is removed', () => {
-  it('loses its open connections at once, and others keep theirs', async () => {
+describe("device removal", () => {
+  it("immediately closes the connections of that device only", async () => {
     const phone = await served.devices.add('Phone');
     const open = (headers: Record<string, string>) =>
       new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers });
@@ -175,15 +174,15 @@ describe('a device that is removed', () => {
   });
 });
 
-describe('a web page of somebody else, in a browser that has the cookie', () => {
+describe("cross-site requests with a valid cookie", () => {
   it.each([
-    ['of another site', { origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' }],
-    // Cookies know no ports: a page of another program on this machine is of the same site.
-    ['of another port of this machine', { origin: 'https://127.0.0.1:1', 'sec-fetch-site': 'same-site' }],
+    ['from another site', { origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' }],
+    // Cookies are not port-specific, so another local server counts as same-site.
+    ['from another local port', { origin: 'https://127.0.0.1:1', 'sec-fetch-site': 'same-site' }],
     ['over plain HTTP', { origin: 'HTTP' }],
-    ['of no origin', { origin: 'null' }],
-    ['in a browser that tells nothing', {}],
-  ])('%s changes nothing and opens no WebSocket', async (_who, told) => {
+    ['from an opaque origin', { origin: 'null' }],
+    ['without an Origin header', {}],
+  ])("rejects writes and WebSockets %s", async (_who, told) => {
     const headers: Record<string, string> = { ...told, cookie };
     if (headers.origin === 'HTTP') headers.origin = `http://${served.own}`;
     const post = await callLan(served, 'POST', '/api/v1/printers', { ...headers, ...JSON_TYPE }, PRINTER);
@@ -193,7 +192,7 @@ describe('a web page of somebody else, in a browser that has the cookie', () => 
     await expectNothingDone();
   });
 
-  it('reads nothing, neither as script, picture or frame', async () => {
+  it("rejects reads as a script, image, frame or fetch", async () => {
     for (const destination of ['script', 'image', 'iframe', 'empty']) {
       const headers = { cookie, 'sec-fetch-site': 'cross-site', 'sec-fetch-dest': destination };
       for (const path of ['/', '/api/v1/jobs', '/device', '/device/page.js'])
@@ -201,7 +200,7 @@ describe('a web page of somebody else, in a browser that has the cookie', () => 
     }
   });
 
-  it('cannot make the browser another device', async () => {
+  it("prevents login CSRF", async () => {
     const body = JSON.stringify({ token });
     const from = { origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' };
     const asJson = await callLan(served, 'POST', '/device/session', { ...from, ...JSON_TYPE }, body);
@@ -211,14 +210,14 @@ describe('a web page of somebody else, in a browser that has the cookie', () => 
   });
 });
 
-describe('a name that somebody else made point here', () => {
+describe("DNS rebinding", () => {
   it.each([
     'evil.example',
     'cnc-pc.local.evil.example',
     '127.0.0.2',
     '192.168.1.5',
     'localhost@evil.example',
-  ])('%s is refused, with whatever it shows', async (name) => {
+  ])("rejects the host %s regardless of credentials", async (name) => {
     for (const headers of shown()) {
       const host = `${name}:${served.port}`;
       expect((await callLan(served, 'GET', '/device', { ...headers, host })).status).toBe(403);
@@ -228,7 +227,7 @@ describe('a name that somebody else made point here', () => {
     await expectNothingDone();
   });
 
-  it('with no port, another port, or a second Host is refused too', async () => {
+  it("rejects a missing port, a wrong port and a duplicate Host header", async () => {
     for (const host of ['127.0.0.1', '127.0.0.1:443'])
       expect((await callLan(served, 'GET', '/peers', { ...bearer, host })).status).toBe(403);
     const socket = await secure();
@@ -239,8 +238,8 @@ describe('a name that somebody else made point here', () => {
   });
 });
 
-describe('floods and noise', () => {
-  it('of guesses: after some, none is looked at for a while, not even a right one; who is in stays in', async () => {
+describe("floods and malformed input", () => {
+  it("blocks even valid tokens after too many guesses but keeps open connections", async () => {
     const socket = new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers: bearer });
     onTestFinished(() => socket.terminate());
     await once(socket, 'open');
@@ -254,7 +253,7 @@ describe('floods and noise', () => {
     const right = await callLan(served, 'GET', '/peers', bearer);
     expect(right.status).toBe(429);
     expect(Number(right.headers['retry-after'])).toBeGreaterThan(50);
-    // By every way in.
+    // The block covers every way of authenticating.
     const exchange = await callLan(served, 'POST', '/device/session', JSON_TYPE, JSON.stringify({ token }));
     expect(exchange.status).toBe(429);
     expect(exchange.headers['set-cookie']).toBeUndefined();
@@ -266,7 +265,7 @@ describe('floods and noise', () => {
     await once(socket, 'pong');
   });
 
-  it('of guesses on the page are counted like all others', async () => {
+  it("counts guesses on the login page too", async () => {
     const statuses: number[] = [];
     for (let n = 0; n < MAX_FAILURES + 1; n += 1) {
       const body = JSON.stringify({ token: wrong(n) });
@@ -276,7 +275,7 @@ describe('floods and noise', () => {
     expect(statuses.at(-1)).toBe(429);
   });
 
-  it('of one token, such as that of a removed device, shut out nobody', async () => {
+  it("does not block an address for repeating one invalid token", async () => {
     for (let n = 0; n < 3 * MAX_FAILURES; n += 1)
       expect((await callLan(served, 'GET', '/peers', { authorization: `Bearer ${wrong()}` })).status).toBe(
         401,
@@ -284,7 +283,7 @@ describe('floods and noise', () => {
     expect((await callLan(served, 'GET', '/peers', bearer)).status).toBe(200);
   });
 
-  it('of headers, paths and bodies that are too long are refused', async () => {
+  it("rejects oversized headers, paths and bodies", async () => {
     const long = 'x'.repeat(20_000);
     const longHeaders: Record<string, string>[] = [
       { x: long },
@@ -298,14 +297,14 @@ describe('floods and noise', () => {
     expect(
       (await callLan(served, 'POST', '/api/v1/printers', headers, `"${'x'.repeat(70_000)}"`)).status,
     ).toBe(413);
-    // Of somebody unknown much less is read.
+    // The limit is much lower for unauthenticated clients.
     expect(
       (await callLan(served, 'POST', '/device/session', JSON_TYPE, `"${'x'.repeat(2000)}"`)).status,
     ).toBe(413);
     await expectNothingDone();
   });
 
-  it('plain HTTP is told to speak HTTPS, and nothing else', async () => {
+  it("responds to plain HTTP only with a hint to use HTTPS", async () => {
     const socket = connectTcp(served.port, '127.0.0.1');
     socket.write(`GET /peers HTTP/1.1\r\nHost: ${served.own}\r\nAuthorization: Bearer ${token}\r\n\r\n`);
     const text = await drained(socket);
@@ -315,7 +314,7 @@ describe('floods and noise', () => {
     await expectNothingDone();
   });
 
-  it('bytes that only look like TLS end the connection', async () => {
+  it("closes the connection on malformed TLS", async () => {
     for (const bytes of ['\x16', '\x16\x03\x01\xff\xff', `\x16\x03\x01${'\0'.repeat(500)}`]) {
       const socket = connectTcp(served.port, '127.0.0.1');
       socket.end(Buffer.from(bytes, 'latin1'));
@@ -324,14 +323,14 @@ describe('floods and noise', () => {
     await expectNothingDone();
   });
 
-  it('connections beyond a number are closed, and there is room again once some are gone', async () => {
+  it("caps open connections and frees slots when they close", async () => {
     await served.close();
     await serve({ limits: { ...LIMITS, open: 4 } });
     const held = await Promise.all([1, 2, 3, 4].map(() => secure()));
     await expect(secure()).rejects.toThrow(/disconnected|ECONNRESET/);
     for (const socket of held) socket.destroy();
-    // The server hears of it later than this end does.
-    await until('room for one more', () =>
+    // The server notices the close later than the client.
+    await until('a free connection slot', () =>
       secure().then(
         (socket) => socket.destroy(),
         () => null,
@@ -340,7 +339,7 @@ describe('floods and noise', () => {
     await expectNothingDone();
   });
 
-  it('connections that come too fast are closed before they cost a handshake', async () => {
+  it("rate-limits new connections before the handshake", async () => {
     await served.close();
     await serve({ limits: { ...LIMITS, fresh: 5, windowMs: 60_000 } });
     const outcomes: boolean[] = [];
@@ -357,7 +356,7 @@ describe('floods and noise', () => {
     expect(outcomes).toEqual([true, true, true, true, true, false, false]);
   });
 
-  it('a body without end is read no further for who is refused, while a device may send more than that', async () => {
+  it("caps the bytes read from unauthenticated clients but not from devices", async () => {
     const socket = (await secure()).on('error', () => undefined);
     socket.write(
       `POST /api/v1/printers HTTP/1.1\r\nHost: ${served.own}\r\nTransfer-Encoding: chunked\r\n\r\n`,
@@ -371,13 +370,13 @@ describe('floods and noise', () => {
 
   it.each([
     ['no token', '/peers', ''],
-    ['an unreadable path', '/%zz', ''],
+    ['a malformed path', '/%zz', ''],
     ['an unknown expectation', '/peers', 'Expect: much\r\n'],
   ])(
-    'who comes with %s has so much time of the workstation, and a device’s is not counted',
+    "limits CPU time for requests with %s but not for devices",
     async (_what, ...nagging) => {
       await served.close();
-      // Enough for a handshake on any machine, and no more than 2,000 answers count for.
+      // Enough for a handshake on any machine, but for at most 2,000 responses.
       await serve({ limits: { ...LIMITS, strangers: { burst: 1_000, perSecond: 1 } } });
       const [device, stranger] = [await secure(), await secure()];
       const asked = (socket: TLSSocket, path: string, headers: string) => {
@@ -397,9 +396,9 @@ describe('floods and noise', () => {
     },
   );
 
-  it('whoever connects and keeps silent is let go', async () => {
+  it("closes connections that send nothing", async () => {
     await served.close();
-    // Whoever speaks must not be late because this process waits for the processor.
+    // Long enough that CPU contention does not time out a real client.
     await serve({ limits: { ...LIMITS, silenceMs: 1_000 } });
     const socket = connectTcp(served.port, '127.0.0.1');
     expect(await drained(socket)).toBe('');
@@ -407,8 +406,8 @@ describe('floods and noise', () => {
   });
 });
 
-describe('the list of devices, and who belongs to the shop', () => {
-  it('cannot be had or changed over the LAN, not even by a device', async () => {
+describe("device and membership routes", () => {
+  it("are unavailable over the LAN, even with a token", async () => {
     for (const [method, path] of [
       ['GET', '/api/v2/devices'],
       ['POST', '/api/v2/devices'],

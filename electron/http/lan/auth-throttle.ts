@@ -1,30 +1,30 @@
 /**
- * Slows down whoever guesses tokens. A token has 256 bits, so guessing is hopeless anyway: what this limits is the
- * work and the noise of a flood. Pure but for the clock, which is handed in.
+ * Throttles token guessing. Tokens have 256 bits and cannot be guessed, so this only limits the load and log
+ * noise of a flood.
  */
 import { networkOf } from './addresses.ts';
 
-/** Wrong tokens from one network until none is looked at any more. */
+/** Invalid tokens from one network before it is blocked. */
 export const MAX_FAILURES = 20;
-/** For so long; also how long failures are remembered. */
+/** How long a block lasts and failures are remembered. */
 export const WINDOW_MS = 60_000;
-/** Networks that are remembered; of more, the one seen longest ago is forgotten. */
+/** Beyond this, the least recently seen network is evicted. */
 const MAX_NETWORKS = 4096;
 
 type Record = { since: number; failures: number; last: string };
 
 export type Attempts = Readonly<{
-  /** Milliseconds until a token from that address is looked at again; 0 for at once. */
+  /** Returns the ms until the address is unblocked, or 0 if it is not blocked. */
   waitOf: (address: string) => number;
   /**
-   * A wrong token came from there; `guess` tells it from others. The same one again is no new guess: a script or a
-   * page with the token of a removed device must not shut out the others on its machine.
-   * True where this one was one too many.
+   * Records an invalid token, identified by `guess`. Repeats of the last guess do not count, so that a client
+   * with a revoked token cannot lock out others on its machine.
+   * @returns true if this failure triggered the block
    */
   failed: (address: string, guess: string) => boolean;
 }>;
 
-/** @param now milliseconds of a clock that never goes back. */
+/** @param now monotonic time in ms */
 export function createAttempts(now: () => number = () => performance.now()): Attempts {
   const networks = new Map<string, Record>();
 
@@ -47,7 +47,7 @@ export function createAttempts(now: () => number = () => performance.now()): Att
       const failures = (record?.failures ?? 0) + 1;
       const blocks = failures === MAX_FAILURES;
       networks.delete(network);
-      // From the one that was too many on the window begins anew, so that the wait is never a moment only.
+      // Restart the window when blocking, so that the block lasts its full length.
       networks.set(network, {
         since: blocks || record === undefined ? now() : record.since,
         failures,

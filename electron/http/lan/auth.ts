@@ -1,7 +1,6 @@
 /**
- * Who may come in over the LAN. Every request shows a device's token: a program as `Authorization: Bearer TOKEN`
- * (RFC 6750), a browser as a cookie that it got for the token. Whatever a request shows is judged before anything
- * else looks at it.
+ * Authenticates LAN requests before any other handling. Scripts send a device token as `Authorization: Bearer
+ * TOKEN` (RFC 6750); browsers exchange it for a cookie.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -12,25 +11,28 @@ import { type Devices, digestOf, isTokenShaped } from './devices.ts';
 import { plainAddress } from './addresses.ts';
 import { Refused } from '../errors.ts';
 
-/** What the page of a browser that is not let in yet says, too. */
+/** The login page gives the same instructions. */
 export const WHAT_TO_DO =
   'This device needs an access token. Run printraft devices add NAME on the workstation, then open the link it prints on this device.';
 
 export type Access = Readonly<{
-  /** Refuses what shows no token of a device; else the connection is the device's, and is cut when that is removed. */
+  /**
+   * Returns an error unless the request has a valid token. On success, ties the connection to the device, so
+   * that removing the device closes it.
+   */
   judge: (request: IncomingMessage) => Refused | null;
-  /** Whose token it is. Throws Refused: nobody's, or too many wrong ones came from there. */
+  /** Returns the token's device. Throws `HttpError` if the token is invalid or the address is blocked. */
   exchange: (token: string, request: IncomingMessage) => DeviceRow;
-  /** The cookie for a token, and the one that ends it. */
+  /** `Set-Cookie` values that start and end a session. */
   cookieFor: (token: string) => string;
   readonly endedCookie: string;
-  /** Forgets all connections. */
+  /** Stops tracking connections. */
   close: () => void;
 }>;
 
-/** Longest that browsers keep one: 400 days (RFC 6265bis §5.5). */
+/** The maximum that browsers allow: 400 days (RFC 6265bis §5.5). */
 const COOKIE_SECONDS = 400 * 24 * 60 * 60;
-/** Parameters by which people and programs put a token into an address. */
+/** Query parameters commonly used for tokens. */
 const TOKEN_PARAMETER = /^(access_?token|device_?token|token|bearer|authorization|api_?key|key)$/i;
 const SAFE_METHODS = new Set(['GET', 'HEAD']);
 const CHALLENGE = { 'www-authenticate': 'Bearer realm="PrintRaft"' };
@@ -38,7 +40,9 @@ const CHALLENGE = { 'www-authenticate': 'Bearer realm="PrintRaft"' };
 export type AccessOptions = Readonly<{
   devices: Devices;
   attempts: Attempts;
-  /** Of the server; browsers give a cookie to every port of a host, so that its name tells whose it is. */
+  /**
+   * The server's port. It is part of the cookie name, because browsers send cookies to every port of a host.
+   */
   port: () => number;
   log: Logger;
 }>;
@@ -50,7 +54,7 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
     connections.delete(id);
     for (const socket of own) socket.destroy();
   });
-  // The prefix makes browsers keep it to this host, to HTTPS and to `/` (RFC 6265bis §4.1.3.2).
+  // The prefix restricts the cookie to this host, HTTPS and `/` (RFC 6265bis §4.1.3.2).
   const cookieName = () => `__Host-printraft-${port()}`;
   const endedCookie = () => `${cookieName()}=; ${ATTRIBUTES}; Max-Age=0`;
 
@@ -101,14 +105,14 @@ export function createAccess({ devices, attempts, port, log }: AccessOptions): A
       }
       const device = find(token, request);
       if (device instanceof Refused) {
-        // A browser that is known no more goes on without the cookie, and so without wrong guesses.
+        // Clear a revoked cookie, so that the browser stops sending an invalid token.
         return cookie === null || device.status !== 401
           ? device
           : new Refused(401, device.message, { ...device.headers, 'set-cookie': endedCookie() });
       }
       const isPlainRead = SAFE_METHODS.has(method) && headers.upgrade === undefined;
       if (cookie !== null && !isPlainRead && headers.origin === undefined) {
-        // Every browser tells it here; and a cookie comes from a browser.
+        // Cookies come from browsers, which always send Origin with such requests.
         return new Refused(
           403,
           'Cookie authentication requires an Origin header. Scripts should send Authorization: Bearer TOKEN.',
@@ -139,7 +143,7 @@ function bearerOf(authorization: string): string | null {
   return /^Bearer +([A-Za-z0-9._~+/-]+=*)$/i.exec(authorization)?.[1] ?? null;
 }
 
-/** The one cookie of that name; where there are two, somebody has slipped one in. */
+/** Returns null if the cookie is duplicated, which suggests that one was injected. */
 function cookieOf(header: string | undefined, name: string): string | null {
   const values = (header ?? '')
     .split(';')

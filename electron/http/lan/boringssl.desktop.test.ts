@@ -1,4 +1,4 @@
-/** The door for devices in Electron's runtime, whose TLS tells of errors that Node's keeps to itself. */
+/** Runs the LAN server in Electron, whose BoringSSL reports errors that Node's TLS does not. */
 import { once } from 'node:events';
 import { connect as connectTcp } from 'node:net';
 import { join } from 'node:path';
@@ -12,9 +12,9 @@ import { startShop } from '../../testing/shop-processes.ts';
 
 const BROKEN_RECORD = Buffer.concat([Buffer.from([23, 3, 3, 0, 30]), Buffer.alloc(30)]);
 
-it('bears a CONNECT with a broken record of TLS right behind it', async () => {
+it("survives a CONNECT followed by a corrupt TLS record", async () => {
   const runtime = process.env[ELECTRON];
-  if (runtime === undefined) throw new Error(`${ELECTRON} names no Electron`);
+  if (runtime === undefined) throw new Error(`${ELECTRON} is not set`);
   const [port = 0] = await freePorts(1);
   const shop = await startShop({
     workstations: 1,

@@ -19,14 +19,14 @@ const HERE = { addresses: ['192.168.1.5', '2001:db8::5'], names: ['cnc-pc', 'cnc
 const publicKeyOf = (cert: string) =>
   new X509Certificate(cert).publicKey.export({ format: 'der', type: 'spki' });
 
-describe('the names of this machine', () => {
+describe("machineNames", () => {
   const card = (address: string, family: 'IPv4' | 'IPv6', internal = false) => ({
     address,
     family,
     internal,
   });
 
-  it('are the addresses that a URL can name, IPv4 first, and what it is called', () => {
+  it("returns URL-safe addresses, IPv4 first, and the host names", () => {
     const cards = {
       lo: [card('127.0.0.1', 'IPv4', true), card('::1', 'IPv6', true)],
       eth0: [card('fe80::1', 'IPv6'), card('2001:DB8::5', 'IPv6'), card('192.168.1.5', 'IPv4')],
@@ -38,13 +38,13 @@ describe('the names of this machine', () => {
     });
   });
 
-  it.each(['', 'localhost', 'a b', 'Büro', '-x', '10.0.0.1', 'x'.repeat(64)])('leave out %j', (host) => {
+  it.each(['', 'localhost', 'a b', 'Büro', '-x', '10.0.0.1', 'x'.repeat(64)])("omits the host name %j", (host) => {
     expect(machineNames({}, host)).toEqual({ addresses: [], names: [] });
   });
 });
 
-describe('the certificate', () => {
-  it('is for these names and for this machine itself, for servers only', async () => {
+describe("self-signed certificate", () => {
+  it("is a server certificate for the given names and loopback", async () => {
     const { cert } = await ownCertificate(directory)(HERE);
     const parsed = new X509Certificate(cert);
     for (const address of [...HERE.addresses, '127.0.0.1', '::1'])
@@ -58,22 +58,22 @@ describe('the certificate', () => {
     expect(Date.parse(parsed.validTo) - Date.parse(parsed.validFrom)).toBeLessThanOrEqual(397 * DAY);
   });
 
-  it('stays the same from start to start, in a file that is its user’s alone', async () => {
+  it("is reused across restarts and readable only by its owner", async () => {
     const first = await ownCertificate(directory)(HERE);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     await chmod(file, 0o644);
     expect(await ownCertificate(directory)(HERE)).toEqual(first);
     expect((await stat(file)).mode & 0o777).toBe(0o600);
-    // An address that is gone is no reason: it may come back tomorrow.
+    // Losing an address does not trigger renewal, since it may come back.
     expect(await ownCertificate(directory)({ addresses: [], names: [] })).toEqual(first);
     expect(fingerprintOf(first)).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   });
 
   it.each([
     ['the machine has another address', { ...HERE, addresses: ['10.0.0.7'] }, 0],
-    ['it ends within a month', HERE, 370 * DAY],
-    ['the clock went back before it', HERE, -10 * DAY],
-  ])('is made anew, with the same key, once %s', async (_when, names, later) => {
+    ['it expires within a month', HERE, 370 * DAY],
+    ['it is not yet valid', HERE, -10 * DAY],
+  ])("is renewed with the same key when %s", async (_when, names, later) => {
     const first = await ownCertificate(directory)(HERE);
     const second = await ownCertificate(directory, () => Date.now() + later)(names);
     expect(second.cert).not.toBe(first.cert);
@@ -83,16 +83,16 @@ describe('the certificate', () => {
   });
 
   it.each([
-    ['no JSON', () => '{'],
-    ['another shape', () => '{"format":1}'],
+    ['invalid JSON', () => '{'],
+    ['the wrong shape', () => '{"format":1}'],
     [
-      'the key of another',
+      'a mismatched key',
       (text: string, other: string) => {
         const { key } = JSON.parse(other) as { key: string };
         return JSON.stringify({ ...(JSON.parse(text) as object), key });
       },
     ],
-  ])('is made anew where the file has %s', async (_what, spoil) => {
+  ])("is regenerated if the file has %s", async (_what, spoil) => {
     const first = await ownCertificate(directory)(HERE);
     const text = await readFile(file, 'utf8');
     await rm(file);
@@ -103,7 +103,7 @@ describe('the certificate', () => {
     expect(await ownCertificate(directory)(HERE)).toEqual(made);
   });
 
-  it('of a newer program is left alone', async () => {
+  it("leaves a file from a newer version untouched", async () => {
     await writeFile(file, '{"format":2}');
     await expect(ownCertificate(directory)(HERE)).rejects.toThrow(
       /newer version of PrintRaft: please update/,
@@ -111,7 +111,7 @@ describe('the certificate', () => {
     expect(await readFile(file, 'utf8')).toBe('{"format":2}');
   });
 
-  it('that cannot be kept is none', async () => {
+  it("rejects if it cannot be saved", async () => {
     await rm(directory, { recursive: true });
     await expect(ownCertificate(directory)(HERE)).rejects.toBeInstanceOf(CertificateError);
   });

@@ -1,6 +1,6 @@
 /**
- * A certificate of this workstation's own for HTTPS on the LAN, signed by nobody else: a browser asks once whether
- * to trust it, and its fingerprint is what to compare. Key and certificate lie in the data directory.
+ * The self-signed certificate for HTTPS on the LAN, stored with its key in the data directory. Users verify
+ * it by fingerprint when the browser asks.
  */
 import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto';
 import { chmod } from 'node:fs/promises';
@@ -12,13 +12,13 @@ import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.
 import { loadX509 } from '../../x509.ts';
 import type { MachineNames } from './addresses.ts';
 
-/** Both as PEM. `cert` may be followed by the certificates that signed it. */
+/** PEM-encoded. `cert` may include the issuer chain. */
 export type LanCertificate = Readonly<{ key: string; cert: string }>;
 
-/** Gives the certificate for a machine of these names; asked anew when they change. */
+/** Returns a certificate for the given names. Called again when they change. */
 export type CertificateSource = (names: MachineNames) => Promise<LanCertificate>;
 
-/** There can be no certificate; the message is one sentence for the user. */
+/** No certificate is available. The message is user-facing. */
 export class CertificateError extends Troubled {
   override readonly name = 'CertificateError';
 }
@@ -26,21 +26,21 @@ export class CertificateError extends Troubled {
 const FORMAT = 1;
 const Kept = z.strictObject({ format: z.literal(FORMAT), key: z.string(), cert: z.string() });
 
-/** ECDSA on P-256: every browser has it, and so has Electron's BoringSSL. */
+/** ECDSA P-256 is supported by all browsers and by Electron's BoringSSL. */
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const DAY_MS = 24 * 60 * 60 * 1000;
-/** Apple's systems take none that lives longer (support.apple.com/102028). */
+/** The longest lifetime that Apple platforms accept (support.apple.com/102028). */
 const LIFE_MS = 397 * DAY_MS;
 const RENEW_BEFORE_MS = 30 * DAY_MS;
-/** A device whose clock is behind must not be shut out. */
+/** Allows for devices whose clocks are behind. */
 const BEFORE_MS = 2 * DAY_MS;
 
-/** Beside the machine's names: whoever sits at the machine itself may come this way too. */
+/** Always included, so that the server also works locally. */
 const LOOPBACK: MachineNames = { addresses: ['127.0.0.1', '::1'], names: ['localhost'] };
 
 /**
- * Keeps one in `lan-certificate.json`. It stays the same while it names the machine and is not about to end, and its
- * key stays in any case. The source rejects with CertificateError.
+ * Stores the certificate in `lan-certificate.json` and renews it, with the same key, when it lacks a name or
+ * is about to expire. The source rejects with `CertificateError`.
  */
 export function ownCertificate(directory: string, now: () => number = Date.now): CertificateSource {
   const path = join(directory, 'lan-certificate.json');
@@ -61,10 +61,13 @@ export function ownCertificate(directory: string, now: () => number = Date.now):
   };
 }
 
-/** SHA-256 over the first certificate, as browsers show it: pairs of hex digits. Throws for what is no certificate. */
+/**
+ * Returns the leaf certificate's SHA-256 fingerprint in the format browsers show. Throws if it cannot be
+ * parsed.
+ */
 export const fingerprintOf = ({ cert }: LanCertificate): string => new X509Certificate(cert).fingerprint256;
 
-/** Null where there is none yet, or none that can be used: then another one is made. */
+/** Returns null if the file is missing or unusable. */
 async function read(path: string): Promise<LanCertificate | null> {
   let value: unknown;
   try {
@@ -87,7 +90,7 @@ async function read(path: string): Promise<LanCertificate | null> {
   }
 }
 
-/** Whether it is good now, for a while yet, and for all of these names. */
+/** Whether the certificate is valid, not about to expire, and covers all the names. */
 function serves(cert: string, { addresses, names }: MachineNames, now: number): boolean {
   const parsed = new X509Certificate(cert);
   const isNow = Date.parse(parsed.validFrom) <= now && now < Date.parse(parsed.validTo) - RENEW_BEFORE_MS;
@@ -134,7 +137,7 @@ const privatePem = (pkcs8: Buffer): string =>
     type: 'pkcs8',
   }) as string;
 
-/** The pair that a private key is of. */
+/** Derives the key pair from a private key. */
 async function keysOf(pem: string): Promise<webcrypto.CryptoKeyPair> {
   const own = createPrivateKey(pem);
   const { kty, crv, x, y } = own.export({ format: 'jwk' });

@@ -18,14 +18,14 @@ const DAY = 24 * 60 * 60 * 1000;
 const logged: string[] = [];
 async function open(now = () => NOON) {
   const devices = await openDevices(directory, testLogger(logged), now);
-  // `find` writes behind its caller's back, which has to end before the folder goes.
+  // `find` writes in the background, which must finish before the folder is removed.
   onTestFinished(devices.settled);
   return devices;
 }
 const rightsOf = async (path: string) => (await stat(path)).mode & 0o777;
 
-describe('a device', () => {
-  it('is known by its token, after a restart too, and the token is nowhere on the disk', async () => {
+describe("DeviceStore", () => {
+  it("finds a device by token across restarts without storing the token", async () => {
     const devices = await open();
     const { device, token } = await devices.add('Tablet');
     expect(isTokenShaped(token)).toBe(true);
@@ -40,7 +40,7 @@ describe('a device', () => {
     expect(text).not.toContain(Buffer.from(token, 'base64url').toString('hex'));
   });
 
-  it('is nobody with any other token', async () => {
+  it("returns null for any other token", async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
     const other = token.startsWith('A') ? `B${token.slice(1)}` : `A${token.slice(1)}`;
@@ -56,7 +56,7 @@ describe('a device', () => {
       expect(devices.find(wrong), wrong).toBeNull();
   });
 
-  it('that is removed is nobody, here and after a restart, and is told of', async () => {
+  it("removes a device durably and notifies listeners", async () => {
     const devices = await open();
     const removed: string[] = [];
     devices.watchRemoved((id) => removed.push(id));
@@ -71,18 +71,18 @@ describe('a device', () => {
     expect(again.find(kept.token)).toMatchObject({ name: 'Phone' });
   });
 
-  it('has a name of its own', async () => {
+  it("rejects duplicate names", async () => {
     const devices = await open();
     await devices.add('Büro 1');
     for (const name of ['Büro 1', 'BÜRO 1', 'Bu\u0308ro 1', 'Büro １'])
       await expect(devices.add(name)).rejects.toBeInstanceOf(DeviceRefused);
-    // Also where both come at once.
+    // Also when added concurrently.
     const twice = await Promise.allSettled([devices.add('Shed'), devices.add('shed')]);
     expect(twice.map(({ status }) => status)).toEqual(['fulfilled', 'rejected']);
     expect(devices.list().map(({ name }) => name)).toEqual(['Büro 1', 'Shed']);
   });
 
-  it('shows the day on which it came last, written once a day', async () => {
+  it("records the last-used date, writing once a day", async () => {
     let time = NOON;
     const devices = await open(() => time);
     const { token } = await devices.add('Tablet');
@@ -100,7 +100,7 @@ describe('a device', () => {
     expect((await open()).list()[0]?.lastUsedDay).toBe('2026-11-27');
   });
 
-  it('that comes while it is removed does not come back', async () => {
+  it("does not restore a device that is used during its removal", async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
     const removing = devices.remove('Tablet');
@@ -111,7 +111,7 @@ describe('a device', () => {
     expect((await open()).list()).toEqual([]);
   });
 
-  it('is one of at most 256', async () => {
+  it("allows at most 256 devices", async () => {
     const device = (n: number) => ({
       id: n.toString(16).padStart(16, '0'),
       name: `Device ${n}`,
@@ -127,12 +127,12 @@ describe('a device', () => {
   });
 });
 
-describe('the file', () => {
-  it('is its user’s alone, also where a backup was put back with other rights', async () => {
+describe("devices.json", () => {
+  it("is restricted to its owner, even after being restored with other permissions", async () => {
     await (await open()).add('Tablet');
     expect(await rightsOf(file)).toBe(0o600);
     await chmod(file, 0o644);
-    // What a crash left of an earlier write.
+    // Left over from an interrupted write.
     await writeFile(`${file}.tmp`, 'x', { mode: 0o666 });
     const devices = await open();
     expect(await rightsOf(file)).toBe(0o600);
@@ -141,11 +141,11 @@ describe('the file', () => {
   });
 
   it.each([
-    ['no JSON', '{', /cannot be read/],
-    ['of another shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
-    ['with more than it knows', '{"format":1,"devices":[],"more":1}', /is damaged/],
-    ['of a newer program', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
-  ])('that is %s is refused with a sentence, and left as it is', async (_what, text, sentence) => {
+    ['not JSON', '{', /cannot be read/],
+    ['the wrong shape', '{"format":1,"devices":[{"id":"x"}]}', /is damaged: restore it from a backup/],
+    ['extended with unknown fields', '{"format":1,"devices":[],"more":1}', /is damaged/],
+    ['from a newer version', '{"format":2,"devices":[]}', /newer version of PrintRaft: please update/],
+  ])("is rejected and left untouched if it is %s", async (_what, text, sentence) => {
     await writeFile(file, text);
     const opening = open();
     await expect(opening).rejects.toBeInstanceOf(DevicesError);
@@ -153,10 +153,10 @@ describe('the file', () => {
     expect(await readFile(file, 'utf8')).toBe(text);
   });
 
-  it('that cannot be written leaves everything as it was', async () => {
+  it("changes nothing if the write fails", async () => {
     const devices = await open();
     const { token } = await devices.add('Tablet');
-    // A folder in the way of the new contents.
+    // A directory blocks the temporary file.
     await mkdir(`${file}.tmp`);
     await expect(devices.remove('Tablet')).rejects.toBeInstanceOf(DevicesError);
     await expect(devices.add('Phone')).rejects.toThrow(/nothing was changed/);

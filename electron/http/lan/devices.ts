@@ -1,7 +1,6 @@
 /**
- * The devices that may use this workstation over the LAN: `devices.json` in its data directory, which holds no
- * token, only what tells a right one. The tokens are random and long, so that plain SHA-256 is as good as a slow
- * hash: there is nothing to guess from.
+ * The devices allowed to use this workstation over the LAN, stored in `devices.json`. Only token hashes are
+ * stored. Tokens are long and random, so plain SHA-256 is as good as a slow hash.
  */
 import { Troubled, trouble } from '../../../shared/contract/troubles.ts';
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
@@ -14,7 +13,7 @@ import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.
 
 const FORMAT = 1;
 const TOKEN_BYTES = 32;
-/** Checking a token looks at each of them. */
+/** Token lookup is linear in the number of devices. */
 const MAX_DEVICES = 256;
 
 const Day = z.string().regex(/^\d{4}-\d\d-\d\d$/);
@@ -28,41 +27,43 @@ const Kept = z.strictObject({
 const DevicesFile = z.strictObject({ format: z.literal(FORMAT), devices: z.array(Kept).max(MAX_DEVICES) });
 type Kept = z.output<typeof Kept>;
 
-/** The list of devices cannot be read or kept; the message is one sentence for the user. */
+/** The device list cannot be read or written. The message is user-facing. */
 export class DevicesError extends Troubled {
   override readonly name = 'DevicesError';
 }
 
-/** A device that cannot be added; the message is one sentence for the user. */
+/** A device cannot be added. The message is user-facing. */
 export class DeviceRefused extends Error {
-  override readonly name = 'DeviceRefused';
+  override readonly name = 'AddDeviceError';
 }
 
 export type Devices = Readonly<{
-  /** In the order in which they were added. */
+  /** Oldest first. */
   list: () => readonly DeviceRow[];
   /**
-   * A new device and its token, which nobody can tell a second time. Durable when it resolves. Rejects with
-   * DeviceRefused (a name that is taken, too many) or DevicesError.
+   * Durably adds a device and returns its token, which cannot be retrieved later. Rejects with
+   * `AddDeviceError` (duplicate name, limit reached) or `DevicesError`.
    */
   add: (name: string) => Promise<Readonly<{ device: DeviceRow; token: string }>>;
-  /** True once its token is worth nothing any more, durably; false where none has that name. Rejects with DevicesError. */
+  /**
+   * Resolves with true once the token is durably revoked, or false if the name is unknown. Rejects with
+   * `DevicesError`.
+   */
   remove: (name: string) => Promise<boolean>;
-  /** Whose token it is; null: nobody's. That it was used today is kept. */
+  /** Returns the token's device, or null, and updates its last-used date. */
   find: (token: string) => DeviceRow | null;
-  /** Called with the id of each removed device; returns how to stop. */
+  /** Calls `listener` with the ID of each removed device. Returns an unsubscribe function. */
   watchRemoved: (listener: (id: string) => void) => () => void;
-  /** Resolves once all is written that is to be written. */
+  /** Resolves once pending writes have finished. */
   settled: () => Promise<void>;
 }>;
 
-/** A token as it travels: 256 bits in 43 characters that need no escaping anywhere. */
+/** A token is 256 bits, encoded as 43 base64url characters. */
 export const isTokenShaped = (text: string): boolean => /^[A-Za-z0-9_-]{43}$/.test(text);
 
-/** What tells a token without telling it. */
 export const digestOf = (token: string): Buffer => createHash('sha256').update(token, 'utf8').digest();
 
-/** Reads the list; there may be none yet. Rejects with DevicesError where it is damaged or newer than this program. */
+/** Loads the list, if any. Rejects with `DevicesError` if it is corrupt or from a newer version. */
 export async function openDevices(
   directory: string,
   log: Logger,
@@ -73,7 +74,7 @@ export async function openDevices(
   let queue: Promise<unknown> = Promise.resolve();
   const listeners = new Set<(id: string) => void>();
 
-  /** One change after the other; nothing has changed where it could not be written. */
+  /** Serialises changes and applies each only after it has been written. */
   const change = <T>(plan: () => Readonly<{ next: readonly Kept[]; result: T }>): Promise<T> => {
     const done = queue.then(async () => {
       const { next, result } = plan();
@@ -124,7 +125,7 @@ export async function openDevices(
     find: (token) => {
       const digest = digestOf(token);
       let found: Kept | null = null;
-      // To the end, whoever it is: how long it takes tells nothing.
+      // No early exit, to avoid a timing leak.
       for (const kept of devices) {
         if (timingSafeEqual(Buffer.from(kept.sha256, 'hex'), digest)) found = kept;
       }
@@ -150,7 +151,7 @@ const rowOf = ({ id, name, createdAt, lastUsedDay }: Kept): DeviceRow => ({
   lastUsedDay,
 });
 
-/** Names that people would take for one another are one name. */
+/** Ignores case and Unicode compatibility differences. */
 function sameName(one: string, other: string): boolean {
   const plain = (name: string) => name.normalize('NFKC').toLowerCase();
   return plain(one) === plain(other);
@@ -161,7 +162,7 @@ async function read(path: string): Promise<readonly Kept[]> {
   try {
     const text = await readTextFile(path);
     if (text === null) return [];
-    // A backup that was put back may have come with other rights.
+    // A restored backup may have looser permissions.
     if (process.platform !== 'win32') await chmod(path, SECRET_MODE);
     value = JSON.parse(text);
   } catch (cause) {

@@ -1,6 +1,6 @@
 /**
- * Where a browser on the LAN gets in: a page that takes the token from the address's `#…`, which browsers send to
- * nobody, or from whoever pastes it, and exchanges it for a cookie that no script can read.
+ * The LAN login page. It takes a token from the URL fragment, which browsers never send, or from a form, and
+ * exchanges it for an HttpOnly cookie.
  */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
@@ -16,7 +16,7 @@ const SESSION_PATH = '/device/session';
 
 const Token = z.strictObject({ token: z.string().min(1).max(256) });
 
-/** Whether somebody may ask for it without a token: what is needed to show one. */
+/** Only the routes needed to log in are available without a token. */
 export function isOpenToAll(method: string, url: string): boolean {
   const path = pathOf(url);
   if (method === 'GET' || method === 'HEAD') return path === PAGE_PATH || path === SCRIPT_PATH;
@@ -39,7 +39,7 @@ export function registerDevicePage(app: ZodApp, access: Access): void {
   });
 }
 
-/** The page in the language of whoever asks, with whatever status and headers the reply has already. */
+/** Sends the page in the client's language, keeping the reply's status and headers. */
 export function sendPage(reply: FastifyReply): FastifyReply {
   const tags = acceptedLanguages(reply.request.headers['accept-language']);
   return reply
@@ -50,14 +50,14 @@ export function sendPage(reply: FastifyReply): FastifyReply {
 
 const pages = new Map<Language, string>();
 
-/** Made once: anybody on the LAN may ask for it. */
+/** Cached, because unauthenticated clients can request it. */
 function pageFor(language: Language): string {
   const page = pages.get(language) ?? pageIn(createWords({ language, locale: language }));
   pages.set(language, page);
   return page;
 }
 
-/** `de-AT;q=0.8, en` → `en, de-AT`: BCP 47 tags, the most wanted first. */
+/** Returns BCP 47 tags by preference: `de-AT;q=0.8, en` → `en, de-AT`. */
 function acceptedLanguages(header = ''): readonly string[] {
   const weighed = header
     .split(',')
@@ -73,10 +73,9 @@ function acceptedLanguages(header = ''): readonly string[] {
     .map(({ tag }) => tag);
 }
 
-/** Nobody reads more. */
 const MAX_LANGUAGES = 20;
 
-/** What the catalogue says, fit for HTML and its attributes: it has no text of a user's. */
+/** No escaping is needed: the page contains only catalogue text, never user input. */
 const pageIn = ({ t, language }: Words): string => `<!doctype html>
 <html lang="${language}">
 <head>
@@ -132,11 +131,11 @@ const SCRIPT = `'use strict';
 
   const match = /^#token=(.+)$/.exec(location.hash);
   if (match !== null) {
-    // Before anything else: out of the address bar and the history.
+    // First remove the token from the address bar and history.
     history.replaceState(null, '', location.pathname);
     exchange(match[1]);
   } else if (sessionStorage.getItem('printraft-entered') === null) {
-    // Whoever follows a link from elsewhere comes without the cookie; from here it is sent. Once, not for ever.
+    // Cross-site links omit the cookie, so retry from this origin, but only once.
     fetch('${SESSION_PATH}').then((answer) => {
       if (!answer.ok) return;
       sessionStorage.setItem('printraft-entered', 'yes');

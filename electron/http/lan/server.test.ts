@@ -1,4 +1,4 @@
-/** HTTPS for other machines, as those meet it that belong there. What those get that do not: lan-attacks.test.ts. */
+/** The LAN server as used by legitimate clients. See attacks.test.ts for hostile ones. */
 import { once } from 'node:events';
 import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ function builtConsole(): string {
   return directory;
 }
 
-/** The cookie that a browser sends after it has shown its token on the page. */
+/** Logs in and returns the `Set-Cookie` value. */
 async function cookieFor(served: Awaited<ReturnType<typeof serveTablet>>): Promise<string> {
   const headers = { origin: `https://${served.own}`, 'content-type': 'application/json' };
   const body = JSON.stringify({ token: served.token });
@@ -46,7 +46,7 @@ async function cookieFor(served: Awaited<ReturnType<typeof serveTablet>>): Promi
   return cookie;
 }
 
-describe('a program with a token', () => {
+describe("bearer token client", () => {
   it('reads and writes as on loopback', async () => {
     const served = await serveTablet();
     const printer = JSON.stringify({ id: 'P1', company: 'Prusa', model: 'MK4S' });
@@ -59,7 +59,7 @@ describe('a program with a token', () => {
     expect(served.devices.list()[0]?.lastUsedDay).toMatch(/^\d{4}-/);
   });
 
-  it('is told the methods of a path, which nobody is without a token; the console’s files are no such path', async () => {
+  it("gets 405 with Allow only when authenticated and only for API routes", async () => {
     const served = await serveTablet({ consoleDirectory: builtConsole() });
     const answerTo = async (method: string, path: string, headers: object = served.bearer) => {
       const answer = await callLan(served, method, path, { ...headers });
@@ -83,7 +83,7 @@ describe('a program with a token', () => {
     expect(JSON.parse(data.toString())).toMatchObject({ id: 0 });
   });
 
-  it('may call the machine by its name, and by localhost', async () => {
+  it("can use the host name or localhost", async () => {
     const served = await serveTablet();
     for (const host of ['cnc-pc.local', 'CNC-PC.local', 'localhost', '127.0.0.1']) {
       const headers = { ...served.bearer, host: `${host}:${served.port}` };
@@ -92,10 +92,10 @@ describe('a program with a token', () => {
   });
 });
 
-describe('a browser', () => {
+describe("browser", () => {
   const visit = { accept: 'text/html', 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
 
-  it('without a cookie gets a page that says what to do', async () => {
+  it("gets the login page without a cookie", async () => {
     const served = await serveTablet();
     for (const path of ['/', '/index.html', '/nothing']) {
       const { status, text, headers } = await callLan(served, 'GET', path, visit);
@@ -117,7 +117,7 @@ describe('a browser', () => {
     ['fr, en-GB;q=0.9, de;q=0.1', 'en', 'This device does not have access yet'],
     [';;q=,,', 'en', 'This device does not have access yet'],
     [undefined, 'en', 'This device does not have access yet'],
-  ])('that asks for %s gets it in that language', async (languages, lang, says) => {
+  ])("gets a translated page for Accept-Language %s", async (languages, lang, says) => {
     const served = await serveTablet();
     const asked = { ...visit, ...(languages !== undefined && { 'accept-language': languages }) };
     const { text } = await callLan(served, 'GET', '/device', asked);
@@ -126,7 +126,7 @@ describe('a browser', () => {
     expect(text).not.toMatch(/\{\{|device\./);
   });
 
-  it('exchanges its token for a cookie that no script, no other site and no plain HTTP gets', async () => {
+  it("exchanges its token for a Secure, HttpOnly, SameSite cookie", async () => {
     const served = await serveTablet();
     const cookie = await cookieFor(served);
     expect(cookie).toMatch(
@@ -139,7 +139,7 @@ describe('a browser', () => {
     expect((await callLan(served, 'GET', '/device/session', { cookie: pair })).status).toBe(204);
   });
 
-  it('gets the console, follows the shop and writes, with the cookie alone', async () => {
+  it("loads the UI, opens a WebSocket and writes with only the cookie", async () => {
     const served = await serveTablet({ consoleDirectory: builtConsole() });
     const [cookie = ''] = (await cookieFor(served)).split(';');
     const page = await callLan(served, 'GET', '/', { ...visit, cookie });
@@ -159,7 +159,7 @@ describe('a browser', () => {
     expect((await callLan(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(201);
   });
 
-  it('with the cookie of a device that is removed loses the cookie', async () => {
+  it("has its cookie cleared once the device is removed", async () => {
     const served = await serveTablet();
     const [cookie = ''] = (await cookieFor(served)).split(';');
     await served.devices.remove('Tablet');
@@ -169,7 +169,7 @@ describe('a browser', () => {
   });
 });
 
-describe('the server', () => {
+describe("startLanServer", () => {
   const handshake = async (port: number, options: object) => {
     const socket = connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false, ...options });
     onTestFinished(() => void socket.destroy());
@@ -178,18 +178,18 @@ describe('the server', () => {
   };
   const fingerprintAt = (socket: TLSSocket) => socket.getPeerCertificate().fingerprint256;
 
-  it('speaks TLS 1.2 and 1.3, and nothing older', async () => {
+  it("supports only TLS 1.2 and 1.3", async () => {
     const { port } = await serve();
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const socket = await handshake(port, { minVersion: version, maxVersion: version });
       expect(socket.getProtocol()).toBe(version);
     }
-    // Level 0 lets this client offer what the server has to refuse.
+    // Security level 0 lets the client offer obsolete versions.
     const old = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' };
     await expect(handshake(port, old)).rejects.toThrow(/alert protocol version/i);
   });
 
-  it('tells where it is and by what its certificate is known', async () => {
+  it("reports its origins and certificate fingerprint", async () => {
     const { lan, cert, port } = await serve({ host: null });
     expect(lan.door()).toEqual({
       origins: [`https://127.0.0.1:${port}`, `https://cnc-pc.local:${port}`],
@@ -198,7 +198,7 @@ describe('the server', () => {
     expect(fingerprintAt(await handshake(port, {}))).toBe(lan.door().fingerprint);
   });
 
-  it('has another certificate once the machine has another address', async () => {
+  it("renews the certificate when the address changes", async () => {
     const directory = mkdtempSync(join(tmpdir(), 'certificate-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     let addresses = ['192.168.1.5'];
@@ -219,7 +219,7 @@ describe('the server', () => {
     expect(socket.getPeerX509Certificate()?.checkIP('10.0.0.7')).toBe('10.0.0.7');
   });
 
-  it('ends only when the certificate that is being made is there', async () => {
+  it("waits for an in-flight renewal when closing", async () => {
     const own = ownCertificate(await emptyPlace());
     let underWay = 0;
     const certificate: typeof own = async (names) => {
@@ -233,12 +233,12 @@ describe('the server', () => {
     expect(underWay).toBe(0);
   });
 
-  it('says in one sentence that the port is taken', async () => {
+  it("rejects with PortTakenError if the port is in use", async () => {
     const { port } = await serve();
     await expect(serveLan({ port })).rejects.toBeInstanceOf(PortTakenError);
   });
 
-  it('ends at once, whatever is open, and frees the port', async () => {
+  it("closes all connections immediately and frees the port", async () => {
     const served = await serveTablet();
     const socket = new WebSocket(`wss://${served.own}/console`, { ca: served.cert, headers: served.bearer });
     await once(socket, 'open');
@@ -252,7 +252,7 @@ describe('the server', () => {
   });
 });
 
-it('reads none of the public authorities, which would hold up every start', async () => {
+it("does not load the public root certificates, which would slow startup", async () => {
   const timesRead = watchPublicAuthorities();
   await serve();
   expect(timesRead()).toBe(0);

@@ -1,6 +1,6 @@
 /**
- * The same console, REST and WebSocket for other machines: HTTPS only, and only for devices with a token. Apart from
- * the server on loopback, so that whatever happens here leaves that one alone.
+ * Serves the web UI, REST and WebSocket to the LAN over HTTPS, for devices with a token. Separate from the
+ * loopback server, so that problems here cannot affect it.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Server as TlsServer, ServerOptions } from 'node:https';
@@ -29,18 +29,18 @@ import { type DoorLimits, LIMITS, standBefore } from './tls-listener.ts';
 
 export type LanOptions = Readonly<{
   workstation: Workstation;
-  /** Null for all addresses of this machine. */
+  /** Null listens on all addresses. */
   host: string | null;
-  /** 0 takes any free port. */
+  /** 0 picks a free port. */
   port: number;
-  /** As for loopback's server. */
+  /** Directory of the built web UI, if any. */
   consoleDirectory: string | null;
   build: string;
   devices: Devices;
   certificate: CertificateSource;
-  /** As for loopback's server, and the same. */
+  /** Shared with the loopback server. */
   imports: Room;
-  /** Likewise. */
+  /** Shared with the loopback server. */
   metrics?: () => Promise<string>;
   log: Logger;
   /** For tests. */
@@ -51,20 +51,19 @@ export type LanOptions = Readonly<{
 
 export type Lan = Readonly<{
   port: number;
-  /** Where devices come in, as of now. */
+  /** Returns the current origins and certificate fingerprint. */
   door: () => LanDoor;
   /** Stops listening and ends all connections. */
   close: () => Promise<void>;
 }>;
 
 const HANDSHAKE_MS = 10_000;
-/** How often it is looked whether the machine has got other addresses: a device that is added meanwhile is told the old one. */
+/** How often to check for address changes. A device added in between gets the old address. */
 const RENEW_MS = 3_000;
-/** With so many of these looks, whether the certificate is about to end. */
 const LOOKS_TO_RENEW = 20;
 const HTTPS_PORT = 443;
 
-/** Starts serving. Rejects with ListenError, PortTakenError or what is wrong with the certificate. */
+/** Starts the server. Rejects with `ListenError`, `PortTakenError` or a certificate error. */
 export async function startLan(options: LanOptions): Promise<Lan> {
   const { workstation, build, log, devices, names = machineNames } = options;
   let known = names();
@@ -111,7 +110,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   };
   let renewing: Promise<void> | null = null;
   const timer = setInterval(() => {
-    // Two at once could each make one, and the older might win.
+    // Concurrent renewals could race, and the older certificate might win.
     renewing ??= renew()
       .catch((cause: unknown) => log.error({ err: cause }, 'Could not renew the HTTPS certificate.'))
       .finally(() => (renewing = null));
@@ -123,7 +122,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
     closeSockets();
     access.close();
     const closing = closeApp();
-    // Nobody is asked to finish: what comes from elsewhere may hold a connection for as long as it likes.
+    // No graceful drain: a remote client could hold its connection indefinitely.
     tlsDoor.cut();
     await Promise.all([closing, renewing]);
   };
@@ -136,7 +135,7 @@ export async function startLan(options: LanOptions): Promise<Lan> {
   return { port: port(), door: () => doorOf(options.host, known, port(), certificate), close };
 }
 
-/** All addresses are those of both families, or of IPv4 where a system has no other. */
+/** A null host listens dual-stack, falling back to IPv4 if IPv6 is unavailable. */
 async function listenOn(app: FastifyInstance, host: string | null, port: number): Promise<void> {
   try {
     await app.listen({ host: host ?? '::', port, backlog: MAX_CONNECTIONS });
@@ -147,12 +146,13 @@ async function listenOn(app: FastifyInstance, host: string | null, port: number)
   }
 }
 
-/** No device shows a certificate. Without `ca` Node would read all public authorities, and hold the event loop for that. */
+/**
+ * Client certificates are not used. Without `ca`, Node would block the event loop to load all public roots.
+ */
 const TLS = { minVersion: 'TLSv1.2', handshakeTimeout: HANDSHAKE_MS, ca: [] } satisfies ServerOptions;
 
 /**
- * As whom the machine may be asked for: by its names, and by the address at which the connection came in. A name that
- * somebody else made point here (DNS rebinding) is none of these.
+ * Allows only the machine's names and the connection's local address as Host, which defeats DNS rebinding.
  */
 function siteOf({ socket }: IncomingMessage, { names }: MachineNames, port: number): Site {
   const came = plainAddress(socket.localAddress ?? '');
@@ -177,7 +177,7 @@ function doorOf(
 
 const inUrl = (host: string): string => (host.includes(':') && !host.startsWith('[') ? `[${host}]` : host);
 
-/** A browser that goes to a page, rather than a program or a script in it. */
+/** Whether the request is a browser navigation rather than an API call. */
 function wantsPage({ method, headers }: IncomingMessage): boolean {
   const isRead = method === 'GET' || method === 'HEAD';
   return isRead && (headers.accept ?? '').includes('text/html') && headers['sec-fetch-dest'] !== 'empty';

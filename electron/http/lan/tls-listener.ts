@@ -1,7 +1,6 @@
 /**
- * Stands before TLS: counts the connections of each network, and looks at the first byte. TLS costs the event loop
- * work for each handshake, whoever asks for it; and whoever speaks plain HTTP here should be told, not dropped.
- * What a connection sends is rationed until it has shown a device's token.
+ * Screens connections before the costly TLS handshake: limits them per network and peeks at the first byte to
+ * give plain HTTP a helpful error. Connections stay rate-limited until they present a device token.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
@@ -13,14 +12,14 @@ import { networkOf } from './addresses.ts';
 import { rawRefusal } from '../errors.ts';
 
 export type DoorLimits = Readonly<{
-  /** At once, from one network. */
+  /** Concurrent connections per network. */
   open: number;
-  /** New ones from one network within `windowMs`. */
+  /** New connections per network within `windowMs`. */
   fresh: number;
   windowMs: number;
-  /** Until the first byte. */
+  /** Timeout for the first byte. */
   silenceMs: number;
-  /** Ms of the event loop for the connections of one network that have shown no token. */
+  /** Event loop budget in ms for one network's unauthenticated connections. */
   strangers: Ration;
 }>;
 
@@ -35,19 +34,21 @@ export const LIMITS: DoorLimits = {
 /** The first byte of a TLS record that begins a handshake (RFC 8446 §5.1). */
 const HANDSHAKE = 0x16;
 const MAX_NETWORKS = 4096;
-/** What it takes to answer a stranger, roughly. That is done when the answer before it is sent, not when the request is read. */
+/**
+ * Estimated cost of an unauthenticated response. It cannot be measured while reading, because the work starts
+ * only after the previous response is sent.
+ */
 const ANSWER_MS = 0.5;
 
 type Network = { open: number; fresh: number; since: number };
 
 export type TlsDoor = Readonly<{
-  /** That connection has shown a device's token. */
+  /** Marks the connection as authenticated. */
   trust: (socket: Socket) => void;
-  /** Cuts all connections. */
   cut: () => void;
 }>;
 
-/** Puts itself before `server`, which speaks HTTPS. */
+/** Intercepts an HTTPS server's incoming connections. */
 export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoor {
   const serve = server.listeners('connection') as ((this: Server, socket: Duplex) => void)[];
   server.removeAllListeners('connection');
@@ -93,7 +94,7 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
       const first = socket.read() as Buffer | null;
       if (first === null) socket.destroy();
       else if (first[0] === HANDSHAKE) {
-        // TLS takes over what was read and all that comes.
+        // Put the bytes back for TLS to read.
         socket.unshift(first);
         const stream = rations.of(socket, name);
         for (const listener of serve) listener.call(server, stream);
@@ -112,13 +113,15 @@ export function standBefore(server: Server, limits: DoorLimits = LIMITS): TlsDoo
   };
 }
 
-/** Makes the streams on which `server` speaks TLS, and finds them again by the sockets that it makes of them. */
+/** Creates the rate-limited streams underneath TLS and maps each TLS socket back to its stream. */
 function ration(server: Server, time: TokenBuckets) {
   const streams = new WeakMap<Socket, RationedStream>();
-  // Node does not tell on which stream it made a socket. But a handshake ends while its last bytes are handed on.
+  // Node does not expose a TLS socket's underlying stream, but the handshake completes while that stream is
+  // emitting data.
   let handsOn: RationedStream | null = null;
   server.prependListener('secureConnection', (socket: TLSSocket) => {
-    // HTTP takes its own listener away where it refuses CONNECT, and Electron's TLS still tells what came behind that.
+    // HTTP removes its error listener when it rejects CONNECT, but Electron's TLS can still emit errors for
+    // trailing data.
     socket.on('error', () => undefined);
     if (handsOn === null) return void socket.destroy();
     streams.set(socket, handsOn);

@@ -1,4 +1,4 @@
-/** What programs do with a connection besides one plain request after the other. */
+/** HTTP pipelining and upgrades. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
@@ -26,7 +26,7 @@ function send(...requests: readonly string[]): Socket {
   return socket;
 }
 
-/** By the server, in good order or not. */
+/** Resolves when the server ends or resets the connection. */
 const ended = (socket: Socket) =>
   new Promise((resolve) => socket.resume().on('end', resolve).on('close', resolve));
 
@@ -35,8 +35,8 @@ const printer = (id: string) => JSON.stringify({ id, company: 'Prusa', model: 'M
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `P${n}`);
 const adding = (id: string) => request('POST /api/v1/printers', JSON_TYPE, printer(id));
 
-describe('requests that do not wait for the answers before them', () => {
-  it('are carried out and answered in their order', async () => {
+describe("pipelining", () => {
+  it("executes and responds in order", async () => {
     const all = ids(MAX_PIPELINED);
     const answers = await text(
       send(...all.map(adding), request('GET /api/v1/printers', { connection: 'close' })),
@@ -46,21 +46,21 @@ describe('requests that do not wait for the answers before them', () => {
     expect(all.filter((id) => !last.includes(`"${id}"`))).toEqual([]);
   });
 
-  it('end their connection where they are too many, and none of those that waited is carried out', async () => {
+  it("closes the connection over the limit without executing queued requests", async () => {
     await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(adding)));
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
   it.each([
-    ['an unreadable path', () => request('GET /%zz')],
+    ['a malformed path', () => request('GET /%zz')],
     ['an unknown expectation', () => request('GET /peers', { expect: 'much' })],
-  ])('count, and are answered in their turn, with %s too', async (_what, refused) => {
+  ])("also counts and orders requests with %s", async (_what, refused) => {
     const few = await text(send(refused(), refused(), request('GET /peers', { connection: 'close' })));
     expect(few.match(/HTTP\/1.1 \d/g)).toEqual(['HTTP/1.1 4', 'HTTP/1.1 4', 'HTTP/1.1 2']);
     await ended(send(request('GET /api/v2/events'), ...ids(MAX_PIPELINED + 1).map(refused)));
   });
 
-  it('are read no further then, and the first of them lets go of what it holds', async () => {
+  it("stops parsing over the limit and releases the active request", async () => {
     const read = vi.fn();
     subscribe('http.server.request.start', read);
     onTestFinished(() => void unsubscribe('http.server.request.start', read));
@@ -71,7 +71,7 @@ describe('requests that do not wait for the answers before them', () => {
     expect(String(await once(send(events), 'data'))).toMatch(/^HTTP\/1.1 200/);
   });
 
-  it('keep no room for files or streams from others, once their connection is gone', async () => {
+  it("holds no import or stream slots after the connection closes", async () => {
     const [path, type, file] = [
       '/api/v2/import/printers?dryRun=true',
       { 'content-type': 'text/csv' },
@@ -87,15 +87,15 @@ describe('requests that do not wait for the answers before them', () => {
   });
 });
 
-describe('an upgrade', () => {
-  it('to another protocol than WebSocket is ignored', async () => {
+describe("upgrades", () => {
+  it("ignores protocols other than WebSocket", async () => {
     const offer = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': 'AAMAAABk' };
     const added = await forge(served, 'POST', '/api/v1/printers', { ...offer, ...JSON_TYPE }, printer('P1'));
     expect(added.status).toBe(201);
     expect((await forge(served, 'GET', '/api/v1/printers', offer)).text).toContain('"P1"');
   });
 
-  it('that is ignored is the last request of its connection: no body behind it is taken for one', async () => {
+  it("closes the connection after an ignored upgrade to prevent request smuggling", async () => {
     const smuggled = adding('P1');
     const carrier = request('POST /elsewhere', { 'content-type': 'text/plain' }, smuggled);
     const socket = send(
@@ -108,10 +108,10 @@ describe('an upgrade', () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it('that is refused leaves no connection open, whatever its client does', async () => {
+  it("fully closes the connection after a rejected upgrade", async () => {
     const socket = send(request('GET /elsewhere', { connection: 'Upgrade', upgrade: 'websocket' }));
     expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 404/);
-    // Only writing tells whether the other side has let go of it.
+    // Only a write reveals whether the server has closed the socket.
     await vi.waitFor(() => {
       socket.write('more');
       expect(socket.destroyed).toBe(true);

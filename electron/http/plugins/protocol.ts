@@ -5,10 +5,10 @@ import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { rawRefusal, Refused, refusalBody } from '../errors.ts';
 
-/** How long a request may take to come, and its head. Node looks every 30 s. */
+/** Timeouts for a whole request and for its headers. Node checks them every 30 s. */
 export const ARRIVAL_MS = { request: 60_000, head: 30_000 } as const;
 
-/** By the code of Node's error; everything else is not HTTP. */
+/** By Node error code. Any other code means malformed HTTP. */
 const UNREADABLE: Readonly<Record<string, readonly [status: number, words: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'Path and headers together must be at most 16 KiB'],
   ERR_HTTP_REQUEST_TIMEOUT: [
@@ -18,10 +18,10 @@ const UNREADABLE: Readonly<Record<string, readonly [status: number, words: strin
 };
 const NOT_HTTP = [400, 'The request must be well-formed HTTP'] as const;
 
-/** Answers what Node could not read as a request, and closes the connection. */
+/** Responds to a request that Node could not parse and closes the connection. */
 export function answerUnreadable(error: NodeJS.ErrnoException, socket: Socket): void {
   const { code = '' } = error;
-  // A TLS connection that never came about has nothing to be answered in.
+  // No response is possible after a failed TLS handshake.
   if (!socket.writable || /^ERR_(SSL|TLS)_/.test(code)) {
     socket.destroy();
     return;
@@ -31,8 +31,8 @@ export function answerUnreadable(error: NodeJS.ErrnoException, socket: Socket): 
 }
 
 /**
- * Takes JSON and nothing else: as text/plain a form of a foreign page could post it without asking
- * first. What is not UTF-8 is refused: decoding would put other characters into the records.
+ * Accepts only JSON, because a cross-site form can post text/plain without a preflight. Invalid UTF-8 is
+ * rejected, since decoding it would store replacement characters.
  */
 export function acceptOnlyJson(app: FastifyInstance): void {
   const parse = app.getDefaultJsonParser('error', 'error');
@@ -43,7 +43,7 @@ export function acceptOnlyJson(app: FastifyInstance): void {
   });
 }
 
-/** Node would refuse an `Expect` that it does not know without saying why. */
+/** Rejects an unknown `Expect` header with an explanation, which Node omits. */
 export function refuseExpectations(server: Server): void {
   server.on('checkExpectation', (_request, response) => {
     const body = JSON.stringify(refusalBody('Expect must be 100-continue or absent'));
@@ -53,17 +53,20 @@ export function refuseExpectations(server: Server): void {
   });
 }
 
-/* A path that is there, asked in a way that it does not know: 405 with `Allow` (RFC 9110 §15.5.6). */
+/* An unsupported method on a known path gets 405 with `Allow` (RFC 9110 §15.5.6). */
 
-/** What `findRoute` gives, unlike its type: null for no route, and no `searchParams` with its stand-in for a path that is too long. */
+/**
+ * What `findRoute` really returns: null if there is no route, and no `searchParams` if the path is too long.
+ */
 type Found = Readonly<{ params: unknown; searchParams?: unknown }> | null;
 
-/** The console's files are looked for under every path: their route tells nothing of one. */
+/** The static file route matches every path, so it does not show that a path exists. */
 const isWildcard = (params: unknown) => typeof params === 'object' && params !== null && '*' in params;
 
 /**
- * For all routes of `app`, before a body is looked at. To be called after its guard is added: whom that refuses learns of no path.
- * The router is asked when it happens, since a route for each method that a path lacks would make a start 3 % longer.
+ * Applies to all routes, before body parsing. Call after adding the security hook, so that rejected clients
+ * cannot probe paths. The router is queried on demand, because registering every missing method would slow
+ * startup by 3%.
  */
 export function refuseUnknownMethods(app: FastifyInstance): void {
   const isRouted = (method: string, url: string) => {
@@ -83,14 +86,17 @@ export function refuseUnknownMethods(app: FastifyInstance): void {
 }
 
 /*
- * Requests that come over one connection before the earlier ones are answered (RFC 9112 §9.3.2). Node would begin all of them,
- * however many, and tells none but the first that the connection is gone: what they hold would be held for good.
+ * Pipelining (RFC 9112 §9.3.2). Node starts any number of pipelined requests at once but notifies only the
+ * first when the connection closes, so the others would leak their resources.
  */
 
-/** Behind the one that is being answered. Even a refusal would have to wait, so one more ends the connection. */
+/**
+ * Requests queued behind the active one. Exceeding this closes the connection, since an error response would
+ * have to queue too.
+ */
 export const MAX_PIPELINED = 64;
 
-/** Puts itself before those who listen to `server` by now: each request begins when the one before it is answered. */
+/** Wraps the server's current listeners, so that each request starts only after the previous response. */
 export function answerInOrder(server: Server): void {
   const waiting = new WeakMap<Socket, number>();
   const count = (socket: Socket, more: number) => {
@@ -105,7 +111,7 @@ export function answerInOrder(server: Server): void {
       const begin = () => {
         if (socket.writable) for (const listener of serve) listener(request, response);
       };
-      // Node gives the connection to one response at a time.
+      // Node assigns the socket to one response at a time.
       if (response.socket !== null) begin();
       else if (count(socket, 1) > MAX_PIPELINED) socket.destroy();
       else
@@ -121,19 +127,20 @@ export function answerInOrder(server: Server): void {
 }
 
 /*
- * Offers of any protocol but WebSocket are ignored (RFC 9110 §7.8): Java's client and `curl --http2` make one with every call.
- * A server that listens for upgrades is handed all of them, and Node 20 has no `shouldUpgradeCallback` yet. It goes by the
- * request's `upgrade`, which it sets and reads again once the headers are there.
+ * Upgrades to anything but WebSocket are ignored (RFC 9110 §7.8); Java's client and `curl --http2` offer one
+ * on every request. Node sends all upgrades to the `upgrade` listener, and Node 20 has no
+ * `shouldUpgradeCallback`. So we override the request's `upgrade` property, which Node sets and reads back
+ * after parsing the headers.
  */
 
-/** For a server's option `IncomingMessage`. */
+/** Pass as the server's `IncomingMessage` option. */
 export class UpgradingToWebSocket extends IncomingMessage {
-  /** Only declared: it is first set by the constructor above this one. */
+  /** Uses `declare`, because the base constructor sets it. */
   declare private isOffered: boolean | null;
 
   get upgrade(): boolean {
-    // Only an upgrade stops the parser, which would else go through thousands of requests that nobody will answer.
-    // (A request that was destroyed as a stream has no socket, whatever its type says.)
+    // Only an upgrade stops the parser, which would otherwise parse thousands of requests on a dead
+    // connection. A destroyed request has no socket, despite its type.
     if ((this.socket as Socket | null)?.destroyed === true) return true;
     if (this.isOffered !== true) return false;
     return this.method === 'CONNECT' || this.headers.upgrade?.toLowerCase() === 'websocket';
@@ -145,8 +152,8 @@ export class UpgradingToWebSocket extends IncomingMessage {
 }
 
 /**
- * Ends a connection with the answer to such an offer. Node's parser drops what it has read behind one, so that it could take
- * the body of the next request for a request.
+ * Closes the connection after responding to an ignored upgrade. Node's parser discards the bytes buffered
+ * after it and could mistake the next request's body for a request.
  */
 export function closeAfterOffers(server: Server): void {
   const mark: RequestListener = ({ headers }, response) => {

@@ -3,12 +3,12 @@ import { WebSocket } from 'ws';
 import { forge, OWN_WATCHERS, recordsOf, serveSolo, type Served } from '../../testing/http.ts';
 import { loopbackSite, refusalOf } from './security.ts';
 
-describe('the guard', () => {
+describe("checkRequestOrigin", () => {
   const judge = (headers: Record<string, string>, path = '/api/v1/jobs', method = 'GET') =>
     refusalOf({ method, path, headers }, loopbackSite(5100));
   const own = { host: '127.0.0.1:5100' };
 
-  it.each(['127.0.0.1:5100', 'localhost:5100', 'LOCALHOST:5100', '[::1]:5100'])('lets in for %s', (host) => {
+  it.each(['127.0.0.1:5100', 'localhost:5100', 'LOCALHOST:5100', '[::1]:5100'])("accepts %s", (host) => {
     expect(judge({ host })).toBeNull();
     expect(judge({ ...own, origin: `http://${host}` })).toBeNull();
   });
@@ -22,11 +22,11 @@ describe('the guard', () => {
     '127.1:5100',
     '0.0.0.0:5100',
     '',
-  ])('keeps out who came under the name %j', (host) => {
+  ])("rejects the host %j", (host) => {
     expect(judge({ host })).toMatch(/^Host must be one of/);
   });
 
-  it('keeps out who names no host', () => {
+  it("rejects a missing Host header", () => {
     expect(judge({})).toMatch(/^Host/);
   });
 
@@ -39,11 +39,11 @@ describe('the guard', () => {
     'http://127.0.0.1:5100.evil.example',
     'http://127.0.0.1:5100, http://evil.example',
     'file://',
-  ])('keeps out the page of origin %j', (origin) => {
+  ])("rejects the origin %j", (origin) => {
     expect(judge({ ...own, origin })).toMatch(/^Origin/);
   });
 
-  it('keeps out what other sites ask for, but not a visit to the console', () => {
+  it("rejects cross-site requests except navigation to the web UI", () => {
     for (const site of ['cross-site', 'same-site', 'new-kind']) {
       const from = { ...own, 'sec-fetch-site': site };
       const visit = { ...from, 'sec-fetch-mode': 'navigate', 'sec-fetch-dest': 'document' };
@@ -60,7 +60,7 @@ describe('the guard', () => {
   });
 });
 
-describe('a web page that somebody has open', () => {
+describe("a malicious web page", () => {
   let served: Served;
   let own: string;
   beforeEach(async () => {
@@ -83,7 +83,7 @@ describe('a web page that somebody has open', () => {
     ['application/json', 'http://evil.example'],
     ['text/plain', 'null'],
     ['application/x-www-form-urlencoded', 'null'],
-  ])('cannot write with a form of %s from %s', async (type, origin) => {
+  ])("cannot post %s from %s", async (type, origin) => {
     const before = recordsOf(served);
     for (const path of ['/api/v1/printers', '/proxy/api/v1/printers']) {
       const headers = { host: own, origin, 'content-type': type };
@@ -92,12 +92,12 @@ describe('a web page that somebody has open', () => {
     expect(recordsOf(served)).toBe(before);
   });
 
-  it('cannot write as text/plain even from a browser that tells nothing', async () => {
+  it("cannot post text/plain even without an Origin header", async () => {
     const headers = { host: own, 'content-type': 'text/plain' };
     expect((await forge(served, 'POST', '/api/v1/printers', headers, printer)).status).toBe(415);
   });
 
-  it('gets no leave from CORS, neither asked nor unasked', async () => {
+  it("gets no CORS headers, with or without a preflight", async () => {
     const origin = 'http://evil.example';
     const preflight = { host: own, origin, 'access-control-request-method': 'POST' };
     const answers = [
@@ -120,14 +120,14 @@ describe('a web page that somebody has open', () => {
     const socket = new WebSocket(`ws://${own}/console`, { headers: headersFor(served.port) });
     const status = await new Promise((resolve, reject) => {
       socket.on('unexpected-response', (_request, response) => resolve(response.statusCode));
-      socket.on('open', () => reject(new Error('was let in')));
+      socket.on('open', () => reject(new Error('the connection was accepted')));
       socket.on('error', () => undefined);
     });
     expect(status).toBe(403);
     expect(served.solo.watchers).toBe(OWN_WATCHERS);
   });
 
-  it('is told by every answer what is forbidden', async () => {
+  it("gets security headers on every response", async () => {
     for (const path of ['/', '/api/v1/jobs', '/nothing', '/%zz']) {
       const { headers } = await forge(served, 'GET', path, { host: own });
       expect(headers).toMatchObject({

@@ -1,15 +1,13 @@
 /**
- * Keeps the web pages that somebody has open away from the shop. A browser reaches 127.0.0.1 for any
- * page, so loopback alone protects nothing: DNS rebinding is stopped by the Host header, foreign
- * pages by Origin and Fetch Metadata (W3C, https://www.w3.org/TR/fetch-metadata/). There are no CORS
- * headers anywhere, on purpose.
+ * Protects the server from other web pages. Any page can reach 127.0.0.1, so binding to loopback is not
+ * enough: the Host check stops DNS rebinding, and Origin and Fetch Metadata
+ * (https://www.w3.org/TR/fetch-metadata/) stop cross-site requests. CORS headers are deliberately never sent.
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 
 const LOOPBACK_NAMES = ['127.0.0.1', 'localhost', '[::1]'] as const;
 
-/** What a request says about itself. */
 export type Claim = Readonly<{
   method: string;
   /** Path without query. */
@@ -17,24 +15,23 @@ export type Claim = Readonly<{
   headers: IncomingHttpHeaders;
 }>;
 
-/** A request's claim. Of two Hosts Node keeps the first (RFC 9112 §3.2: refuse): with two it has none. */
+/** Treats duplicate Host headers as missing. Node keeps the first, but RFC 9112 §3.2 requires rejection. */
 export function claimOf({ method = '', url = '/', headers, headersDistinct }: IncomingMessage): Claim {
   const doubled = (headersDistinct.host?.length ?? 0) > 1;
   return { method, path: pathOf(url), headers: doubled ? { ...headers, host: undefined } : headers };
 }
 
-/** A server as browsers name it. */
+/** The origins under which a server may be reached. */
 export type Site = Readonly<{
   scheme: 'http' | 'https';
   /** With the port, in lower case. */
   hosts: readonly string[];
-  /** Documents that somebody may come to from anywhere: following a link to the console is fine. */
+  /** Paths that other sites may link to. */
   documents: ReadonlySet<string>;
 }>;
 
 export const CONSOLE_PATHS = ['/', '/index.html'] as const;
 
-/** The server on this machine's loopback. */
 export function loopbackSite(port: number): Site {
   return {
     scheme: 'http',
@@ -43,7 +40,7 @@ export function loopbackSite(port: number): Site {
   };
 }
 
-/** Judges a request to a server: why it is refused (403), or null where it may pass. */
+/** Returns the reason for a 403, or null if the request is allowed. */
 export function refusalOf(claim: Claim, { scheme, hosts, documents }: Site): string | null {
   const { host, origin } = claim.headers;
   if (host === undefined || !hosts.includes(host.toLowerCase())) {
@@ -58,7 +55,6 @@ export function refusalOf(claim: Claim, { scheme, hosts, documents }: Site): str
   return 'Sec-Fetch-Site must be same-origin or none. Cross-site requests are not allowed.';
 }
 
-/** Somebody follows a link in a window of its own, not in a frame. */
 function isVisit({ method, headers }: Claim): boolean {
   return (
     (method === 'GET' || method === 'HEAD') &&
@@ -81,9 +77,9 @@ export function disableCaching(scope: FastifyInstance): void {
 }
 
 /**
- * Headers for an answer to a request for `host`, which the guard has let through. `'self'` covers
- * WebSockets in today's browsers; the console's own is named for older ones (CSP cannot name [::1]).
- * Styles may be inline: the console's dialogs set them at run time. Scripts may not.
+ * Returns the response headers for a validated `host`. `'self'` covers WebSockets in current browsers; the
+ * explicit origin is for older ones (CSP cannot express [::1]). Inline styles are allowed because dialogs set
+ * them at run time.
  */
 export function securityHeaders(
   host: string | undefined,

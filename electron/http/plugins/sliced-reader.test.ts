@@ -5,7 +5,7 @@ import { readInTurns } from './sliced-reader.ts';
 
 const BYTES = Buffer.from(Array.from({ length: 20_000 }, (_, n) => n % 251));
 
-it('hands out everything in its order, and then the end', async () => {
+it("delivers all data in order, then ends", async () => {
   const stream = new PassThrough();
   const pieces: Buffer[] = [];
   readInTurns(stream.on('data', (piece: Buffer) => pieces.push(piece)));
@@ -13,7 +13,7 @@ it('hands out everything in its order, and then the end', async () => {
   expect(Buffer.concat(pieces)).toEqual(BYTES);
 });
 
-it('many streams that cause much work share the turns, each as much as the others', async () => {
+it("shares event loop turns fairly between busy streams", async () => {
   const order: number[] = [];
   let [thisTurn, most] = [0, 0];
   const ends = [0, 1, 2, 3].map((n) => {
@@ -31,7 +31,7 @@ it('many streams that cause much work share the turns, each as much as the other
   expect(new Set(order.slice(0, 5)).size).toBe(4);
 });
 
-it('drops what is left of a stream that breaks', async () => {
+it("discards buffered data when the stream is destroyed", async () => {
   const stream = new PassThrough();
   let bytes = 0;
   stream.on('data', (piece: Buffer) => {

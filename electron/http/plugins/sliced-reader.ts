@@ -1,27 +1,28 @@
 /**
- * Thousands of small messages fit into one read, and together would hold the event loop; a turn for each would cost more than
- * most messages do. So streams are read piece by piece, one after the other, for a slice of each turn that all of them share.
+ * Reads streams round-robin in small chunks, within a shared time slice per event loop turn. One socket read
+ * can hold thousands of messages: handling them together would block the loop, and yielding after each would
+ * cost too much.
  */
 import type { Readable } from 'node:stream';
 
-/** A few requests, or 170 frames with nothing in them. */
+/** A few requests, or 170 empty frames. */
 export const PIECE_BYTES = 1_024;
 const SLICE_MS = 2;
 
-/** Those that may have something to read, in the order of their turns. */
+/** Streams that may have data, in round-robin order. */
 const waiting = new Set<Readable>();
 let isDue = false;
 
 /**
- * Whoever listens to the stream's data gets it in pieces: one with a listener for `readable` hands out only what is `read`. The
- * rest waits in its buffer, and beyond that with its sender; it is dropped if the stream breaks.
+ * Makes the stream emit `data` in small chunks: with a `readable` listener, it emits only what is `read`. The
+ * rest stays buffered, applying backpressure, and is discarded if the stream closes.
  */
 export function readInTurns(stream: Readable): void {
   stream.on('readable', () => {
     waiting.add(stream);
     schedule();
   });
-  // Before `ws` does, which would deal with all of it at once.
+  // Drain before `ws` does, since it would process everything at once.
   stream.prependOnceListener('close', () => void stream.removeAllListeners('data').read());
 }
 
@@ -36,7 +37,7 @@ function readSlice(): void {
   for (const stream of waiting) {
     waiting.delete(stream);
     if (stream.destroyed) continue;
-    // Also where there is nothing: that asks for more, or for the end.
+    // Read even if the buffer is empty, to request more data or trigger `end`.
     if (stream.read(Math.min(stream.readableLength, PIECE_BYTES)) !== null) waiting.add(stream);
     if (performance.now() >= end) break;
   }

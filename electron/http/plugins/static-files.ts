@@ -1,4 +1,4 @@
-/** The console's files at `/`. */
+/** Serves the web UI at `/`. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
@@ -7,7 +7,7 @@ import { readTextFile } from '../../storage/files.ts';
 import { CONSOLE_PATHS } from './security.ts';
 import { breakOffUnread } from '../responses.ts';
 
-/** Serves `directory`; where there is no console in it, `/` says how to make one. */
+/** Serves `directory`, or build instructions if the UI has not been built. */
 export async function registerConsole(app: FastifyInstance, directory: string | null): Promise<void> {
   if (directory === null || !existsSync(join(directory, 'index.html'))) {
     app.get('/', (_request, reply) =>
@@ -20,7 +20,7 @@ export async function registerConsole(app: FastifyInstance, directory: string | 
   await app.register((files) => serveFiles(files, directory));
 }
 
-/** @param files a context of their own: its hook is for them alone */
+/** @param files an encapsulated scope, so that the hook applies only to static files */
 async function serveFiles(files: FastifyInstance, directory: string): Promise<void> {
   files.addHook('onRequest', (_request, reply, done) => {
     breakOffUnread(reply.raw);
@@ -34,7 +34,7 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
     cacheControl: false,
     dotfiles: 'ignore',
     setHeaders: (response, path) => {
-      // Vite puts a hash of the content into the names below assets/.
+      // Vite puts a content hash in file names under assets/.
       const hashed = path.startsWith(join(directory, 'assets'));
       response.setHeader('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
     },
@@ -42,8 +42,8 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
 }
 
 /**
- * A build replaces the page under its name, and with another length. @fastify/static asks for a file's length and
- * opens it afterwards, so it would cut the new page short, or promise more than there is.
+ * Reads the page in one go, because a rebuild can replace it. The static plugin stats a file before opening
+ * it and could send the wrong Content-Length.
  */
 async function sendPage(reply: FastifyReply, file: string): Promise<FastifyReply> {
   const page = await readTextFile(file);

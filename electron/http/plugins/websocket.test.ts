@@ -27,7 +27,7 @@ afterEach(async () => {
   await served.http.close();
 });
 
-/** A console's connection: what arrived, and a way to wait for more. */
+/** Connects a client that records messages and can wait for more. */
 async function connect(port = served.port) {
   const socket = new WebSocket(`ws://127.0.0.1:${port}/console`, { origin: `http://127.0.0.1:${port}` });
   sockets.push(socket);
@@ -48,22 +48,22 @@ async function connect(port = served.port) {
       }
     },
     closed: async (): Promise<number> => {
-      if (socket.readyState === socket.CLOSED) throw new Error('closed before anybody listened');
+      if (socket.readyState === socket.CLOSED) throw new Error('the socket was already closed');
       const [code] = (await once(socket, 'close')) as [number];
       return code;
     },
   };
 }
 
-describe('the console over its WebSocket', () => {
-  it('is refused a request of very many values before that is parsed', async () => {
+describe("WebSocket server", () => {
+  it("rejects a request with too many values before parsing it", async () => {
     const console = await connect();
     for (const mark of '+.') console.socket.send(mark + '['.repeat(60_000));
     const { error } = await console.until(({ error }) => error !== undefined);
     expect(error).toEqual({ code: 'badRequest', message: 'The request is too long.' });
   });
 
-  it('follows what others do over REST', async () => {
+  it("pushes changes made over REST", async () => {
     const console = await connect();
     console.hello();
     console.say({ id: 1, request: 'subscribe', params: {} });
@@ -82,7 +82,7 @@ describe('the console over its WebSocket', () => {
     });
   });
 
-  it('is told what was wrong with a frame, and goes on', async () => {
+  it("reports invalid frames and keeps the connection open", async () => {
     const console = await connect();
     for (const frame of ['', '{', 'null', '[]', '{"id":1}']) console.socket.send(frame);
     console.hello();
@@ -95,7 +95,7 @@ describe('the console over its WebSocket', () => {
     expect(console.received[4]).toMatchObject({ id: 1, error: { code: 'badRequest' } });
   });
 
-  it('that sends thousands of messages at once leaves the event loop to others after a few of them', async () => {
+  it("yields the event loop during a burst of messages", async () => {
     const console = await connect();
     console.hello();
     await console.until(({ id }) => id === 0);
@@ -109,7 +109,7 @@ describe('the console over its WebSocket', () => {
       return Promise.resolve({ ok: true, id: 'P1' });
     });
     const command = { type: 'job.start', id: 'J1' };
-    // In one write, so that many arrive with one read.
+    // Send in one write, so that many arrive in one read.
     const { _socket: stream } = console.socket as unknown as { _socket: Socket };
     stream.cork();
     for (let id = 1; id <= 200; id += 1) {
@@ -117,12 +117,12 @@ describe('the console over its WebSocket', () => {
     }
     stream.uncork();
     await console.until(({ id }) => id === 200);
-    // Each has more than a hundred bytes.
+    // Each message is over 100 bytes.
     expect(most).toBeLessThanOrEqual(Math.ceil(PIECE_BYTES / 100));
   });
 
   it.each(['\ud800'.repeat(8), '\0'.repeat(8), 'ü'.repeat(8), 'short'])(
-    'may not use the key %j, which could not travel',
+    "rejects the invalid idempotency key %j",
     async (key) => {
       const console = await connect();
       console.hello();
@@ -135,7 +135,7 @@ describe('the console over its WebSocket', () => {
     },
   );
 
-  it('is closed over a binary frame or one of more than 64 KiB', async () => {
+  it("closes the connection on a binary frame or one over 64 KiB", async () => {
     const binary = await connect();
     binary.socket.send(Buffer.from('{}'));
     expect(await binary.closed()).toBe(1003);
@@ -147,7 +147,7 @@ describe('the console over its WebSocket', () => {
     expect(await next.until(({ id }) => id === 0)).toMatchObject({ result: { build: 'test' } });
   });
 
-  it('that stops reading is cut off before it costs memory', async () => {
+  it("drops the subscription of a client that stops reading", async () => {
     const slow = await connect();
     slow.hello();
     slow.say({ id: 1, request: 'subscribe', params: {} });
@@ -167,13 +167,13 @@ describe('the console over its WebSocket', () => {
     expect(body?.index).toBe(served.solo.appliedIndex);
   });
 
-  it('that asks on and reads nothing is ended, however short its answers are', async () => {
+  it("disconnects a client that sends but never reads, even if responses are small", async () => {
     const send = vi.spyOn(WebSocket.prototype, 'send');
     onTestFinished(() => send.mockRestore());
     const { socket, hello, until } = await connect();
     hello();
     await until(({ id }) => id === 0);
-    // The other end of the connection, whose network takes nothing more.
+    // Cork the server side to simulate a blocked network.
     const far = (send.mock.contexts as WebSocket[]).find((each) => each !== socket);
     (far as unknown as { _socket: Socket })._socket.cork();
     socket.on('error', () => undefined);
@@ -183,7 +183,7 @@ describe('the console over its WebSocket', () => {
     expect(send.mock.contexts.filter((each) => each === far).length).toBeLessThan(9_000);
   });
 
-  it('leaves nothing behind when it goes', async () => {
+  it("unsubscribes when the client disconnects", async () => {
     const console = await connect();
     console.hello();
     console.say({ id: 1, request: 'subscribe', params: {} });
@@ -194,14 +194,14 @@ describe('the console over its WebSocket', () => {
     await expect.poll(() => served.solo.watchers).toBe(OWN_WATCHERS);
   });
 
-  it('is answered at /console only', async () => {
+  it("accepts connections only at /console", async () => {
     const socket = new WebSocket(`ws://127.0.0.1:${served.port}/api/v1/jobs`);
     socket.on('error', () => undefined);
     const [, response] = (await once(socket, 'unexpected-response')) as [unknown, { statusCode: number }];
     expect(response.statusCode).toBe(404);
   });
 
-  it('has only so many windows', async () => {
+  it("limits the number of connections", async () => {
     for (let n = 0; n < 64; n += 1) await connect();
     const socket = new WebSocket(`ws://127.0.0.1:${served.port}/console`);
     socket.on('error', () => undefined);
@@ -209,7 +209,7 @@ describe('the console over its WebSocket', () => {
     expect(response.statusCode).toBe(503);
   });
 
-  it('that no longer answers pings, and says nothing else, is ended', async () => {
+  it("disconnects a client that sends neither pongs nor messages", async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -219,11 +219,11 @@ describe('the console over its WebSocket', () => {
       createSolo(),
       'test',
       testLogger(),
-      // One that answers must not miss a ping because this process waits for the processor.
+      // Long enough that CPU contention does not make a live client miss a ping.
       500,
     );
     const lively = await connect(port);
-    // As one whose pong lies behind much else that it said.
+    // Simulates a client whose pong is queued behind other messages.
     const busy = new WebSocket(`ws://127.0.0.1:${port}/console`, { autoPong: false });
     busy.on('ping', () => busy.send('{}'));
     sockets.push(busy);

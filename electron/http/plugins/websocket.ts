@@ -1,4 +1,4 @@
-/** The console's WebSocket: a viewer's session as JSON text frames at `/console`. */
+/** Serves the client protocol as JSON text frames at `/console`. */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Logger } from '../../logging/logger.ts';
@@ -12,16 +12,16 @@ import { MAX_TEXT_LENGTH } from '../../../shared/contract/limits.ts';
 
 const SOCKET_PATH = '/console';
 
-/** A viewer that leaves more than this lying is gone or hostile: its connection is ended. */
+/** A client with a larger backlog is dead or hostile and is disconnected. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
-/** What a frame counts beside its bytes: while it waits, its writes and their callbacks are on the heap. */
+/** Estimated heap cost of a queued frame's writes and callbacks. */
 const FRAME_BYTES = 1024;
 /** `drained` waits until at most this much is unsent. */
 const DRAINED_BYTES = 128 * 1024;
 const MAX_SOCKETS = 64;
 const HEARTBEAT_MS = 10_000;
 
-/** Answers upgrades of `server` that `judge` has nothing against. Returns how to end all connections. */
+/** Accepts the WebSocket upgrades that `authorise` allows. Returns a function that closes all connections. */
 export function serveSockets(
   server: Server,
   judge: (request: IncomingMessage) => Refused | null,
@@ -36,7 +36,7 @@ export function serveSockets(
     perMessageDeflate: false,
   });
 
-  /** Whether a socket said anything since the last ping: its pong may lie behind much that is not read yet. */
+  /** Any message since the last ping counts, because the pong may be queued behind unread data. */
   const answered = new WeakMap<WebSocket, boolean>();
   const open = (socket: WebSocket, stream: Duplex) => {
     answered.set(socket, true);
@@ -50,7 +50,7 @@ export function serveSockets(
     if (stream.destroyed) return;
     const path = pathOf(request.url ?? '/');
     const refusal = judge(request);
-    // Nobody reads from it any more, so its other side's end would never be seen.
+    // Destroy the stream explicitly: it is no longer read, so the peer's FIN would go unnoticed.
     const refuse = (answer: string) => stream.end(answer, () => stream.destroy());
     if (refusal !== null) refuse(rawRefusal(refusal.status, refusal.message, refusal.headers));
     else if (path !== SOCKET_PATH) refuse(rawRefusal(404, unknownRoute('GET', path)));
@@ -94,7 +94,7 @@ function serve(socket: WebSocket, workstation: Workstation, build: string, log: 
     viewer.receive(data.toString('utf8'));
   });
   socket.on('close', () => viewer.close());
-  // ws closes the connection itself after an error (too long a frame, broken UTF-8, a lost peer).
+  // ws closes the connection itself after an error (oversized frame, invalid UTF-8, lost peer).
   socket.on('error', () => viewer.close());
 }
 

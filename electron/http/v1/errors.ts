@@ -1,4 +1,4 @@
-/** Words and statuses of `/api/v1` for refusals by a rule, as clients of the original system know them. */
+/** Maps refusals to the statuses and messages of the original API. */
 import type { FastifyRequest } from 'fastify';
 import { isFields } from '../../../shared/contract/fields.ts';
 import { sentence } from '../../../shared/contract/words.ts';
@@ -8,7 +8,7 @@ import { describe, wordIssue } from '../../viewer/describe.ts';
 import { type ValidationFailure, validationFailure } from '../plugins/validation.ts';
 import { Refused } from '../errors.ts';
 
-/** What the original calls a spool is a filament. */
+/** The original API calls a spool a filament. */
 const KINDS: Readonly<Record<Kind, string>> = {
   printer: 'Printer',
   spool: 'Filament',
@@ -18,12 +18,10 @@ const KINDS: Readonly<Record<Kind, string>> = {
   activity: 'Activity',
 };
 
-/** Milligrams as grams, without trailing zeros. */
 export function grams(mg: number): number {
   return mg / 1000;
 }
 
-/** The refusal as the caller of `/api/v1` gets it. */
 export function refusedBy(refusal: Refusal): Refused {
   switch (refusal.code) {
     case 'duplicateId':
@@ -59,7 +57,7 @@ export function refusedBy(refusal: Refusal): Refused {
   }
 }
 
-/** The words for an id that is taken or unfit. */
+/** The message for a duplicate or invalid ID. */
 function invalidId(kind: Kind): string {
   return `Invalid or duplicate ${KINDS[kind].toLowerCase()} ID`;
 }

@@ -16,7 +16,7 @@ const FIELDS = [
   ['id', 'printer_id', 'filament_id', 'filepath', 'print_weight_in_grams'],
 ];
 
-/** Values as a careless or hostile client might send them. NaN and Infinity become null in JSON. */
+/** Values that a careless or hostile client might send. NaN and Infinity become null in JSON. */
 const value = fc.oneof(
   fc.constantFrom(
     ...[NaN, Infinity, -Infinity, 1e308, -1e308, 5e-324, 0, -0, -1, 1, 500, 1e5, 1e5 + 1, 2 ** 53],
@@ -28,7 +28,7 @@ const value = fc.oneof(
   fc.double(),
   fc.jsonValue({ maxDepth: 4 }),
 );
-/** Of these some make a record that is accepted. */
+/** Some combinations of these make a valid record. */
 const sound = fc.constantFrom('P1', 'F1', 'J1', 'PLA', 500, 20);
 const bodyOf = (fields: readonly string[]) =>
   fc.oneof(
@@ -49,8 +49,8 @@ const write = fc.oneof(
   }),
 );
 
-describe('whatever is sent', () => {
-  it('writes answer 2xx, or 4xx with the reason and without a change', async () => {
+describe("/api/v1 fuzzing", () => {
+  it("writes return 2xx, or 4xx with a message and no state change", async () => {
     let accepted = 0;
     await fc.assert(
       fc.asyncProperty(write, fc.boolean(), async ({ path, body }, proxied) => {
@@ -72,12 +72,12 @@ describe('whatever is sent', () => {
       }),
       { numRuns: 1500 },
     );
-    // Or the generator would have tested refusals only.
+    // Guards against a generator that produces only invalid requests.
     expect(accepted).toBeGreaterThan(0);
     expect(served.logged).toEqual([]);
   });
 
-  it('raw text as a body never does more than 4xx', async () => {
+  it("arbitrary text bodies return 4xx", async () => {
     const fragment = fc.constantFrom(
       '{',
       '}',
@@ -109,7 +109,7 @@ describe('whatever is sent', () => {
     );
   });
 
-  it('any path and query answers 2xx or 4xx', async () => {
+  it("arbitrary paths and queries never return 5xx", async () => {
     const segment = fc.oneof(
       fc.constantFrom('api', 'v1', 'proxy', 'jobs', 'printers', 'status', '%', '%zz', '..', 'console', '%00'),
       fc.webSegment(),
@@ -134,7 +134,7 @@ describe('whatever is sent', () => {
     );
   });
 
-  it('every list still is one afterwards', async () => {
+  it("lists still work afterwards", async () => {
     for (const path of LISTS) expect((await call(served, 'GET', path)).body).toBeInstanceOf(Array);
   });
 });

@@ -6,7 +6,7 @@ import { ownTurn } from '../../viewer/turns.ts';
 
 const whole = async (json: ReturnType<typeof jsonOf>) => (typeof json === 'string' ? json : text(json));
 
-it('tells what JSON.stringify would, less what is left out', async () => {
+it("matches JSON.stringify, omitting filtered items", async () => {
   for (const count of [0, 1, 499, 500, 501, 1000, 1750]) {
     const items = Array.from({ length: count }, (_, n) => ({ n, name: `"${n}\n` }));
     for (const every of [1, 7, 600, 5000]) {
@@ -18,7 +18,7 @@ it('tells what JSON.stringify would, less what is left out', async () => {
 });
 
 it.each([1, 20])(
-  'lets others have their turn after every 500 items, with %i lists at once',
+  "yields every 500 items with %i concurrent lists",
   async (lists) => {
     let inThisTurn = 0;
     let most = 0;
@@ -42,12 +42,12 @@ it.each([1, 20])(
       }),
     );
     reading = false;
-    // Beside the slice of one list, the first of another that has just begun.
+    // One list's slice can share a turn with another's first slice.
     expect(most).toBeLessThanOrEqual(1000);
   },
 );
 
-it('orders by age and then by id, whatever order the table has', () => {
+it("sorts by creation time and then ID, regardless of table order", () => {
   const entity = fc.record({ id: fc.string({ minLength: 1 }), createdAt: fc.nat(3) });
   fc.assert(
     fc.property(

@@ -1,19 +1,19 @@
-/** Long lists as JSON without holding the event loop: a slice, a turn for the others, the next slice. */
+/** Serialises long lists in slices, yielding the event loop between them. */
 import { ownTurn } from '../../viewer/turns.ts';
 
-/** Entities turned into JSON in one go: well under a millisecond. */
+/** Serialising this many entities takes well under a millisecond. */
 const SLICE = 500;
 
-/** A list that is turned into JSON later; null leaves an item out. `items` must not change meanwhile. */
+/** A list to serialise lazily. `row` returns null to omit an item. `items` must not be mutated. */
 export type Rows = Readonly<{ items: readonly unknown[]; row: (item: unknown) => object | null }>;
 
-/** Pairs items with how one is told. */
+/** Pairs items with a function that maps each to a row. */
 export function rows<T>(items: readonly T[], row: (item: T) => object | null): Rows {
-  // `row` only ever gets `items`, so the type of both may be forgotten here.
+  // Safe, because `row` only ever receives elements of `items`.
   return { items, row: row as (item: unknown) => object | null };
 }
 
-/** The JSON array: as one string where it is short, else in pieces. */
+/** Returns a JSON array: one string if it is short, otherwise chunks. */
 export function jsonOf({ items, row }: Rows): string | AsyncIterable<string> {
   if (items.length <= SLICE) return `[${slice(items, row).join(',')}]`;
   return chunks(items, row);
@@ -41,7 +41,7 @@ function slice(items: readonly unknown[], row: Rows['row']): string[] {
   return told;
 }
 
-/** Oldest first: the same order on every workstation, whatever order its tables hold. */
+/** Gives the same order on every workstation, regardless of table order. */
 export function oldestFirst<T extends Readonly<{ id: string; createdAt: number }>>(
   entities: ReadonlyMap<string, T>,
 ): T[] {

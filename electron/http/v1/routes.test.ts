@@ -39,17 +39,17 @@ const shop = async (prefix = '') => {
 };
 
 describe('printers', () => {
-  it('are added and listed as Available', async () => {
+  it("creates a printer and lists it as Available", async () => {
     expect(await post('/api/v1/printers', printer())).toMatchObject(success(201));
     const listed = [{ id: 'P1', company: 'Prusa', model: 'MK4', status: 'Available' }];
     expect((await get('/api/v1/printers')).body).toEqual(listed);
   });
 
-  it('are an empty list before the first, not an object', async () => {
+  it("returns an empty array if there are none", async () => {
     expect(await get('/api/v1/printers')).toMatchObject({ status: 200, body: [] });
   });
 
-  it('are refused under a taken or unfit id', async () => {
+  it("rejects a duplicate or invalid ID", async () => {
     await post('/api/v1/printers', printer());
     const prefix = 'Invalid or duplicate printer ID';
     expect(await post('/api/v1/printers', printer())).toMatchObject(refusal(400, prefix));
@@ -64,7 +64,7 @@ describe('printers', () => {
     );
   });
 
-  it('leave the list when retired', async () => {
+  it("omits retired printers", async () => {
     await post('/api/v1/printers', printer());
     await served.solo.execute({ type: 'printer.retire', id: 'P1' });
     expect((await get('/api/v1/printers')).body).toEqual([]);
@@ -72,33 +72,33 @@ describe('printers', () => {
 });
 
 describe('filaments', () => {
-  it('are added with one set of names and listed with the other', async () => {
+  it("uses different field names for creating and listing", async () => {
     expect(await post('/api/v1/filaments', { ...filament(), type: 'pla' })).toMatchObject(success(201));
     expect((await get('/api/v1/filaments')).body).toEqual([
       { id: 'F1', type: 'PLA', color: 'Galaxy Black', total_weight: 1000, remaining_weight: 800.5 },
     ]);
   });
 
-  it('never have more left than they had', async () => {
+  it("clamps the remaining weight to the total", async () => {
     await post('/api/v1/filaments', { ...filament(), remaining_weight_in_grams: 5000 });
     expect((await get('/api/v1/filaments')).body).toMatchObject([{ remaining_weight: 1000 }]);
   });
 
-  it('are refused under a taken id', async () => {
+  it("rejects a duplicate ID", async () => {
     await post('/api/v1/filaments', filament());
     expect(await post('/api/v1/filaments', filament())).toMatchObject(
       refusal(400, 'Invalid or duplicate filament ID'),
     );
   });
 
-  it('of an unknown type are refused with the known ones', async () => {
+  it("rejects an unknown type and lists the valid ones", async () => {
     expect(await post('/api/v1/filaments', { ...filament(), type: 'WOOD' })).toMatchObject(
       refusal(400, expect.stringMatching(/^type: must be one of PLA, PETG, ABS, TPU/)),
     );
   });
 
   it.each(['1e999', '1e308', '-1', '0', '0.0004', '100001', '"5"', 'null', 'true', '[]'])(
-    'with a weight of %s are refused and say where',
+    "rejects a weight of %s and names the field",
     async (weight) => {
       for (const field of ['total_weight_in_grams', 'remaining_weight_in_grams']) {
         const body = JSON.stringify({ ...filament(), [field]: '?' }).replace('"?"', weight);
@@ -110,7 +110,7 @@ describe('filaments', () => {
     },
   );
 
-  it('without weights are refused before anything is recorded', async () => {
+  it("rejects missing weights without changing state", async () => {
     const { id, type, color } = filament();
     const before = recordsOf(served);
     expect(await post('/api/v1/filaments', { id, type, color })).toMatchObject(
@@ -123,7 +123,7 @@ describe('filaments', () => {
 describe('jobs', () => {
   beforeEach(() => shop());
 
-  it('are queued, with the time in epoch seconds and no completion yet', async () => {
+  it("queues a job with created_at in epoch seconds and no completed_at", async () => {
     const start = Date.now() / 1000;
     expect(await post('/api/v1/jobs', job())).toMatchObject(success(201));
     const [listed] = (await get('/api/v1/jobs')).body as Record<string, unknown>[];
@@ -131,7 +131,7 @@ describe('jobs', () => {
     expect(Math.abs(Number(listed!.created_at) - start)).toBeLessThan(10);
   });
 
-  it('that name no printer and no spool are told with text all the same, and with what they print on', async () => {
+  it("reports empty IDs for an unassigned job, then those of its print", async () => {
     await served.solo.execute({
       type: 'job.create',
       id: 'J1',
@@ -147,18 +147,18 @@ describe('jobs', () => {
     expect(await told()).toMatchObject([{ printer_id: 'P1', filament_id: 'F1', status: 'Done' }]);
   });
 
-  it('name the fields that are missing', async () => {
+  it("names missing fields", async () => {
     expect(await post('/api/v1/jobs', { id: 'J1', filepath: 'a' })).toMatchObject(
       refusal(400, 'Missing required fields: printer_id, filament_id, print_weight_in_grams'),
     );
   });
 
-  it('are refused with 409 under a taken id', async () => {
+  it("returns 409 for a duplicate ID", async () => {
     await post('/api/v1/jobs', job());
     expect(await post('/api/v1/jobs', job())).toMatchObject(refusal(409, 'Job ID already exists'));
   });
 
-  it('are refused with 404 for an unknown printer or filament', async () => {
+  it("returns 404 for an unknown printer or filament", async () => {
     expect(await post('/api/v1/jobs', job('J1', { printer_id: 'X' }))).toMatchObject(
       refusal(404, 'Printer not found'),
     );
@@ -167,14 +167,14 @@ describe('jobs', () => {
     );
   });
 
-  it('are refused where open jobs have promised the filament', async () => {
+  it("rejects a job if the filament is reserved by others", async () => {
     await post('/api/v1/jobs', job('J1', { print_weight_in_grams: 600 }));
     expect(await post('/api/v1/jobs', job('J2', { print_weight_in_grams: 200.75 }))).toMatchObject(
       refusal(400, 'Insufficient filament. Available: 200.5g, Required: 200.75g'),
     );
   });
 
-  it('queue up behind a busy printer, and only starting is refused', async () => {
+  it("queues a job on a busy printer but refuses to start it", async () => {
     await post('/api/v1/jobs', job('J1'));
     expect(await setStatus('J1', 'Running')).toMatchObject(success(200));
     expect(await post('/api/v1/jobs', job('J2'))).toMatchObject(success(201));
@@ -183,7 +183,7 @@ describe('jobs', () => {
     );
   });
 
-  it('book their weight when done, and tell when', async () => {
+  it("deducts the weight and sets completed_at when done", async () => {
     await post('/api/v1/jobs', job());
     await setStatus('J1', 'rUNNING');
     expect(await setStatus('J1', 'done')).toMatchObject(success(200));
@@ -200,7 +200,7 @@ describe('jobs', () => {
     ['Done', ['Running', 'Done'], 'Cancelled'],
     ['Done', ['Running', 'Done'], 'Queued'],
     ['Cancelled', ['Cancelled'], 'Running'],
-  ])('never go from %s (after %j) to %s', async (from, way, to) => {
+  ])("rejects the transition from %s (after %j) to %s", async (from, way, to) => {
     await post('/api/v1/jobs', job());
     for (const status of way) expect(await setStatus('J1', status)).toMatchObject(success(200));
     expect(await setStatus('J1', to.toLowerCase())).toMatchObject(
@@ -208,7 +208,7 @@ describe('jobs', () => {
     );
   });
 
-  it('know four statuses', async () => {
+  it("accepts only the four known statuses", async () => {
     await post('/api/v1/jobs', job());
     const text = 'status: must be one of Queued, Running, Done, Cancelled';
     expect(await setStatus('J1', 'Paused')).toMatchObject(refusal(400, text));
@@ -218,13 +218,13 @@ describe('jobs', () => {
     );
   });
 
-  it('that do not exist have no status', async () => {
+  it("returns 404 when setting the status of an unknown job", async () => {
     for (const status of ['Running', 'Queued']) {
       expect(await setStatus('J9', status)).toMatchObject(refusal(404, 'Job not found'));
     }
   });
 
-  it('may have any id, encoded in the path', async () => {
+  it("accepts any percent-encoded ID in the path", async () => {
     const longest = '漢'.repeat(64);
     for (const id of ['a/b', 'ü ñ?#%', '...', longest, 'a%2Fb']) {
       expect(await post('/api/v1/jobs', job(id, { print_weight_in_grams: 1 }))).toMatchObject(success(201));
@@ -233,7 +233,7 @@ describe('jobs', () => {
     expect((await get('/api/v1/jobs?status=cancelled')).body).toHaveLength(5);
   });
 
-  it('are filtered by status in any letter case', async () => {
+  it("filters by status case-insensitively", async () => {
     for (const id of ['J1', 'J2', 'J3']) await post('/api/v1/jobs', job(id));
     await setStatus('J2', 'Running');
     expect((await get('/api/v1/jobs?status=RUNNING')).body).toMatchObject([{ id: 'J2' }]);
@@ -244,10 +244,10 @@ describe('jobs', () => {
   });
 });
 
-describe('who is there', () => {
+describe("cluster status", () => {
   const self = { host: '127.0.0.1', port: 5100 };
 
-  it('is told as the welcome server told it', async () => {
+  it("matches the format of the original welcome server", async () => {
     expect(await get('/NodeStatus')).toMatchObject({
       status: 200,
       body: {
@@ -260,7 +260,7 @@ describe('who is there', () => {
     expect((await get('/leader')).body).toEqual({ success: true, leader: { ...self, node_id: 'node-1' } });
   });
 
-  it('names the dead, leaves out those without an address, and has no leader without a majority', async () => {
+  it("reports dead peers, omits those without an address and has no leader without a quorum", async () => {
     const [member] = served.solo.health().members;
     const dead = { ...member!, id: 'b', self: false, leader: false, reachable: false };
     served.solo.setHealth({
@@ -279,8 +279,8 @@ describe('who is there', () => {
   });
 });
 
-describe('through the proxy', () => {
-  it("an unmodified client's day works", async () => {
+describe("/proxy", () => {
+  it("supports the full workflow of an unmodified client", async () => {
     expect(await get('/proxy/api/v1/printers')).toMatchObject({ status: 200, body: [] });
     await shop('/proxy');
     expect(await post('/proxy/api/v1/jobs', job())).toMatchObject(success(201));
@@ -295,7 +295,7 @@ describe('through the proxy', () => {
     expect((await get('/proxy/NodeStatus')).body).toEqual((await get('/NodeStatus')).body);
   });
 
-  it('says that there is no leader, or that it timed out', async () => {
+  it("reports a missing leader and a leader timeout", async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(
       refusal(504, expect.stringContaining('leader timed out')),
@@ -309,8 +309,8 @@ describe('through the proxy', () => {
   });
 });
 
-describe('without a majority', () => {
-  it('reads and writes answer 503 with the reason; local reads go on', async () => {
+describe("failures", () => {
+  it("returns 503 without a quorum, except for local reads", async () => {
     await shop();
     served.solo.setMode('readingOnly');
     const answers = [
@@ -326,14 +326,14 @@ describe('without a majority', () => {
     expect((await get('/api/v1/printers?consistency=eventual')).status).toBe(400);
   });
 
-  it('an unknown outcome is 504', async () => {
+  it("returns 504 for an unknown outcome", async () => {
     served.solo.failNext(new UnknownOutcome('The leader was lost on the way.'));
     expect(await post('/api/v1/printers', printer())).toMatchObject(
       refusal(504, 'The leader was lost on the way.'),
     );
   });
 
-  it('what nobody expected is 500, logged, and keeps its inside to itself', async () => {
+  it("logs an unexpected error and returns 500 without details", async () => {
     served.solo.failNext(new Error('secret path'));
     const answer = await post('/api/v1/printers', printer());
     expect(answer).toMatchObject(refusal(500, 'Internal server error'));
@@ -341,28 +341,28 @@ describe('without a majority', () => {
   });
 });
 
-describe('an idempotency key', () => {
+describe("Idempotency-Key", () => {
   const keyed = (body: unknown, key: string) => post('/api/v1/printers', body, { 'idempotency-key': key });
 
-  it('gets the first answer again, and is refused for another command', async () => {
+  it("replays the first response and rejects reuse for another command", async () => {
     expect(await keyed(printer(), 'k-1')).toMatchObject(success(201));
     expect(await keyed(printer(), 'k-1')).toMatchObject(success(201));
     expect((await keyed(printer('P2'), 'k-1')).status).toBe(422);
     expect(served.solo.shop.printers.size).toBe(1);
   });
 
-  it.each(['', 'x'.repeat(65), 'a\tb', 'ü'])('%j is refused', async (key) => {
+  it.each(['', 'x'.repeat(65), 'a\tb', 'ü'])("rejects %j", async (key) => {
     const answer = await keyed(printer(), key);
     expect(answer).toMatchObject(refusal(400, expect.stringContaining('Idempotency-Key')));
     expect(served.solo.shop.printers.size).toBe(0);
   });
 });
 
-describe('at the door', () => {
+describe("request validation", () => {
   const refusedAll = (answer: Answered, status: number, words: RegExp) =>
     expect(answer).toMatchObject(refusal(status, expect.stringMatching(words)));
 
-  it('only JSON objects come in', async () => {
+  it("accepts only JSON objects", async () => {
     const plain = { 'content-type': 'text/plain' };
     refusedAll(await post('/api/v1/printers', JSON.stringify(printer()), plain), 415, /application\/json/);
     const form = { 'content-type': 'application/x-www-form-urlencoded' };
@@ -375,7 +375,7 @@ describe('at the door', () => {
     }
   });
 
-  it('no prototype is poisoned', async () => {
+  it("rejects prototype pollution", async () => {
     for (const trap of ['"__proto__":{"a":1}', '"constructor":{"prototype":{"a":1}}']) {
       const body = JSON.stringify(printer()).replace('{', `{${trap},`);
       refusedAll(await post('/api/v1/printers', body), 400, /__proto__/);
@@ -385,14 +385,14 @@ describe('at the door', () => {
   });
 
   it.each([64 * 1024, 1024 * 1024])(
-    'a body over 64 KiB stays outside: more than %i bytes',
+    "returns 413 for a body over %i bytes",
     async (length) => {
       const body = JSON.stringify({ ...printer(), model: 'x'.repeat(length) });
       refusedAll(await post('/api/v1/printers', body), 413, /64 KiB/);
     },
   );
 
-  it('a body that is not UTF-8 is refused, not mended', async () => {
+  it("rejects invalid UTF-8", async () => {
     const [before, after] = JSON.stringify(printer('P-?')).split('?');
     const body = Buffer.concat([Buffer.from(before!), Buffer.of(0xff), Buffer.from(after!)]);
     const host = `127.0.0.1:${served.port}`;
@@ -408,7 +408,7 @@ describe('at the door', () => {
     ['%20', 'must not be empty'],
     ['__proto__', 'is a reserved word'],
     ['x'.repeat(65), 'must be at most 64 characters'],
-  ])('an id in a path has the shape of an id: %s', async (id, why) => {
+  ])("rejects the path ID %s", async (id, why) => {
     for (const prefix of ['', '/proxy']) {
       for (const status of ['Running', 'Queued']) {
         const answer = await call(served, 'PATCH', `${prefix}/api/v1/jobs/${id}/status`, { status });
@@ -417,14 +417,14 @@ describe('at the door', () => {
     }
   });
 
-  it('a refusal does not repeat all of a long path', async () => {
+  it("does not echo a long path in full", async () => {
     const answer = await get(`/${'a/'.repeat(5000)}`);
     refusedAll(answer, 404, /^Unknown route: GET \/a\/.{0,250}$/);
     const tooLong = await call(served, 'PATCH', `/api/v1/jobs/${'x'.repeat(3000)}/status`, {});
     refusedAll(tooLong, 414, /^.{1,250}$/);
   });
 
-  it('unknown routes are 404, unknown methods 405 with what is allowed', async () => {
+  it("returns 404 for unknown routes and 405 with Allow for unknown methods", async () => {
     refusedAll(await get('/api/v1/nothing'), 404, /Unknown route: GET \/api\/v1\/nothing/);
     refusedAll(await get('/proxy/nothing'), 404, /Unknown route/);
     for (const prefix of ['', '/proxy']) {
@@ -440,7 +440,7 @@ describe('at the door', () => {
 });
 
 describe('long lists', () => {
-  it('arrive whole', async () => {
+  it("returns every item", async () => {
     for (let n = 0; n < 1700; n += 1) {
       const id = `P${String(n).padStart(4, '0')}`;
       await served.solo.execute({ type: 'printer.create', id, maker: 'm', model: 'x', note: '' });
@@ -449,7 +449,7 @@ describe('long lists', () => {
     expect(ids).toEqual([...served.solo.shop.printers.keys()]);
   });
 
-  it('that leave everything out are still lists', async () => {
+  it("returns an empty array if every item is filtered out", async () => {
     await shop();
     for (let n = 0; n < 1200; n += 1) {
       await served.solo.execute({ type: 'printer.create', id: `R${n}`, maker: 'm', model: 'x', note: '' });
@@ -461,8 +461,8 @@ describe('long lists', () => {
   });
 });
 
-describe('the description', () => {
-  it('names every call with its shapes', async () => {
+describe("OpenAPI document", () => {
+  it("describes the routes and their schemas", async () => {
     const { body } = await get('/api/v1/openapi.json');
     expect(body).toMatchObject({
       openapi: '3.1.0',

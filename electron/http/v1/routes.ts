@@ -259,13 +259,13 @@ function registerStatus(app: ZodApp, workstation: Workstation): void {
 type Placed = Member & Readonly<{ http: NonNullable<Member['http']> }>;
 const isPlaced = (member: Member): member is Placed => member.http !== null;
 
-/** The leader, or null while there is none that this workstation knows. */
+/** Returns null if no leader is known. */
 export function leaderOf(health: Health): Leader | null {
   const leader = health.members.filter(isPlaced).find((member) => member.leader);
   return leader ? { host: leader.http.host, port: leader.http.port, node_id: leader.id } : null;
 }
 
-/** All workstations, this one too; one whose HTTP address is unknown is left out. */
+/** Lists every workstation with a known HTTP address, including this one. */
 function peersOf(health: Health): Peer[] {
   return health.members.filter(isPlaced).map((member) => ({
     host: member.http.host,

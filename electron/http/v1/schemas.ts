@@ -1,4 +1,4 @@
-/** The shapes of `/api/v1` as its clients send them. Weights are grams outside, milligrams inside. */
+/** Request schemas for `/api/v1`. Weights are grams in the API and milligrams internally. */
 import { z } from 'zod';
 import { MAX_MG } from '../../../shared/domain/commands.ts';
 import { JOB_STATUSES, MATERIALS } from '../../../shared/domain/model.ts';
@@ -7,7 +7,7 @@ import { Consistency } from '../consistency.ts';
 
 const MAX_GRAMS = MAX_MG / 1000;
 
-/** Grams as a JSON number; comes out as whole milligrams. */
+/** Parses grams into whole milligrams. */
 const Grams = z
   .number()
   .min(0.001, 'must be more than 0, at least 0.001 g')
@@ -15,7 +15,7 @@ const Grams = z
   .transform((grams) => Math.round(grams * 1000))
   .meta({ description: 'Grams, rounded to whole milligrams.' });
 
-/** A status in any letter case; comes out as it is kept. */
+/** Parses a status case-insensitively. */
 const Status = z
   .string()
   .transform((text) => JOB_STATUSES.find((status) => status.toLowerCase() === text.trim().toLowerCase()))
@@ -35,7 +35,7 @@ export const FilamentBody = z.object({
   type: Type,
   color: requiredLine(80),
   total_weight_in_grams: Grams,
-  /** Above the total it is clamped to the total. */
+  /** Clamped to the total. */
   remaining_weight_in_grams: Grams,
 });
 

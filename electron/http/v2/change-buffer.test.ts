@@ -35,8 +35,8 @@ const dataOf = (frame: Frame | null | 'gone') => {
   return JSON.parse(data) as ChangeBatch;
 };
 
-describe('the newest changes', () => {
-  it('follow each other from where the server began', () => {
+describe("ChangeBuffer", () => {
+  it("returns consecutive batches from the starting index", () => {
     const history = new History(workstation);
     put(10, 11);
     put(11, 15);
@@ -53,7 +53,7 @@ describe('the newest changes', () => {
     ]);
   });
 
-  it('of which the state that one reads holds some already begin behind it', () => {
+  it("skips indexes that were applied before it was created", () => {
     const history = new History(workstation);
     put(8, 10);
     put(9, 12);
@@ -61,14 +61,14 @@ describe('the newest changes', () => {
     expect(dataOf(history.next(10))).toMatchObject({ from: 10, to: 12 });
   });
 
-  it('are as many as may be kept, and no more', () => {
+  it("evicts batches over the change limit", () => {
     const history = new History(workstation, { changes: 100, bytes: 1e9 });
     for (let at = 10; at < 5_000; at += 1) put(at, at + 1, 2);
     expect(history.next(4_949)).toBe('gone');
     expect(dataOf(history.next(4_950))).toMatchObject({ from: 4_950 });
   });
 
-  it('are as large as may be kept, and no larger', () => {
+  it("evicts batches over the byte limit", () => {
     const history = new History(workstation, { changes: 1e9, bytes: 100_000 });
     for (let at = 10; at < 1_000; at += 1) put(at, at + 1);
     let bytes = 0;
@@ -79,19 +79,19 @@ describe('the newest changes', () => {
     expect(bytes).toBeLessThan(101_000);
   });
 
-  it('of which many come together are told in their turn, once they are in words', async () => {
+  it("delivers a large batch in order once it is serialised", async () => {
     const history = new History(workstation);
     let told = 0;
     history.listen(() => (told += 1));
     put(10, 11, 1_000);
     put(11, 12);
-    // Whoever follows waits for them, and has not to begin anew.
+    // Readers wait for serialisation instead of being reset.
     expect([history.index, history.reaches(10), history.next(10)]).toEqual([12, true, null]);
     await vi.waitFor(() => expect(dataOf(history.next(10))).toEqual(batch(10, 11, 1_000)));
     expect(told).toBe(3);
   });
 
-  it('are put into words when somebody asks for them, and once for all who do', () => {
+  it("serialises lazily and only once", () => {
     const history = new History(workstation);
     const toJSON = vi.fn(() => job('J1'));
     const entity = { ...job('J1'), toJSON };
@@ -101,7 +101,7 @@ describe('the newest changes', () => {
     expect(toJSON).toHaveBeenCalledOnce();
   });
 
-  it('of which too many come together are not kept', async () => {
+  it("drops a batch that exceeds a limit on its own", async () => {
     const history = new History(workstation, { changes: 10_000, bytes: 100_000 });
     put(10, 11, 10_001);
     expect(history.next(10)).toBe('gone');
@@ -110,7 +110,7 @@ describe('the newest changes', () => {
     expect(history.next(12)).toBeNull();
   });
 
-  it('are put into words no further than they could be kept', async () => {
+  it("stops serialising at the byte limit", async () => {
     const history = new History(workstation, { changes: 10_000, bytes: 100_000 });
     const toJSON = vi.fn(() => 'x'.repeat(30_000));
     const entity = { ...job('J1'), toJSON };
@@ -120,18 +120,18 @@ describe('the newest changes', () => {
     expect(toJSON).toHaveBeenCalledTimes(4);
   });
 
-  it('that change nothing count, too', () => {
+  it("counts empty batches towards the limit", () => {
     const history = new History(workstation, { changes: 10, bytes: 1e9 });
     for (let at = 10; at < 100; at += 1) put(at, at + 1, 0);
     expect(history.reaches(89)).toBe(false);
     expect(history.reaches(90)).toBe(true);
   });
 
-  it('are bounded as documented', () => expect(HISTORY).toEqual({ changes: 10_000, bytes: 8_388_608 }));
+  it("uses the documented limits", () => expect(HISTORY).toEqual({ changes: 10_000, bytes: 8_388_608 }));
 });
 
-describe('another state', () => {
-  it('has none of the changes before, and tells that it is another', () => {
+describe("state replacement", () => {
+  it("clears the buffer and starts a new epoch", () => {
     const history = new History(workstation);
     const { epoch } = history;
     put(10, 11);
@@ -146,7 +146,7 @@ describe('another state', () => {
     ]);
   });
 
-  it('with smaller indexes is not taken for the one before', () => {
+  it("does not resume from indexes that the previous state also used", () => {
     const history = new History(workstation);
     put(10, 300);
     index = 2;
@@ -157,7 +157,7 @@ describe('another state', () => {
     expect(history.reaches(305)).toBe(true);
   });
 
-  it('is assumed where something is missing in between', () => {
+  it("is assumed after a gap", () => {
     const history = new History(workstation);
     put(10, 11);
     put(12, 13);
@@ -166,7 +166,7 @@ describe('another state', () => {
   });
 });
 
-it('tells whoever listens, until it is closed', () => {
+it("notifies listeners until closed", () => {
   const history = new History(workstation);
   let told = 0;
   const stop = history.listen(() => (told += 1));
@@ -180,7 +180,7 @@ it('tells whoever listens, until it is closed', () => {
   expect([told, history.index]).toEqual([2, 12]);
 });
 
-it('tells who comes later the same as who followed, activities and all', async () => {
+it("gives late and live readers the same batches, including activity", async () => {
   const solo = createSolo();
   const [followed, later] = [new History(solo), new History(solo)];
   const told: ChangeBatch[] = [];

@@ -1,35 +1,38 @@
 /**
- * The newest changes, kept so that somebody who was away for a moment goes on where it was. They are put into words when the
- * first one asks for them: on most workstations nobody ever does.
+ * Buffers recent changes, so that an event stream can resume after a short disconnect. Batches are serialised
+ * lazily, because most workstations have no stream clients.
  */
 import { drain } from '../../../shared/domain/steps.ts';
 import { inSlices } from '../../viewer/slices.ts';
 import type { ChangeBatch, Workstation } from '../../workstation-interface.ts';
 
-/** What is kept at most; the oldest goes first. `bytes`: of what was put into words. */
+/** The oldest batches are evicted first. `bytes` counts only serialised batches. */
 export type HistoryLimits = Readonly<{ changes: number; bytes: number }>;
 export const HISTORY: HistoryLimits = { changes: 10_000, bytes: 8 * 1024 * 1024 };
 
-/** One batch, and its event. */
+/** A batch or its serialised event. */
 type Kept = {
   readonly from: number;
   readonly to: number;
-  /** One that changes nothing counts, too, or there could be any number of them. */
+  /** At least 1, so that empty batches are bounded too. */
   readonly changes: number;
-  /** Null once somebody has asked for it, or it is gone. */
+  /** Null once serialisation starts, or after eviction. */
   batch: ChangeBatch | null;
-  /** Null until it is in words, and once it is gone. */
+  /** Null until serialised, and after eviction. */
   bytes: Buffer | null;
   isGone: boolean;
 };
 export type Frame = Readonly<{ to: number; bytes: Buffer }>;
 
-/** A batch with more changes is put into words in slices: an import's takes longer than others should wait. */
+/** Larger batches, such as imports, are serialised in slices to avoid blocking the event loop. */
 const AT_ONCE = 200;
 
 const eventOf = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
 
-/** The JSON of a `ChangeBatch`, record by record. @param most it breaks off once it is longer: nobody is handed such a frame (`#trim`) */
+/**
+ * Serialises a batch, yielding after each record.
+ * @param maxLength stops early beyond this length; `#trim` evicts such a frame before it is sent
+ */
 function* inSteps(
   { from, to }: Kept,
   { changes, filings }: ChangeBatch,
@@ -48,7 +51,7 @@ function* inSteps(
   return `${data}}`;
 }
 
-/** Frames that are gone from the front are cut off when they are so many. */
+/** The array is compacted once this many entries have been evicted. */
 const MAX_GONE = 1_024;
 
 export class History {
@@ -57,13 +60,13 @@ export class History {
   readonly #listeners = new Set<() => void>();
   readonly #unwatch: () => void;
   #frames: Kept[] = [];
-  /** How many at the front are gone. */
+  /** Number of evicted entries at the front. */
   #gone = 0;
   #changes = 0;
   #bytes = 0;
   #index: number;
   #epoch = 0;
-  /** Indexes up to this one may be of another state than the one that is here now. */
+  /** Indexes up to this one may refer to a previous state. */
   #doubtful = -1;
 
   constructor(workstation: Workstation, limits: HistoryLimits = HISTORY) {
@@ -76,22 +79,24 @@ export class History {
     });
   }
 
-  /** What it reaches up to. */
+  /** The latest index. */
   get index(): number {
     return this.#index;
   }
 
-  /** Another number for each state that was put in place of the one before. */
+  /** Incremented whenever the state is replaced. */
   get epoch(): number {
     return this.#epoch;
   }
 
-  /** Whether everything after that index is here, and of the same state. */
+  /** Whether all changes after `index` are buffered and belong to the current state. */
   reaches(index: number): boolean {
     return index > this.#doubtful && (index === this.#index || this.#after(index) !== undefined);
   }
 
-  /** What follows that index: null where nothing does yet, 'gone' where it is not here (any more). */
+  /**
+   * Returns the frame after `index`, null if it is not available yet, or 'gone' if it is not in the buffer.
+   */
   next(index: number): Frame | null | 'gone' {
     if (index === this.#index) return null;
     const frame = this.#after(index);
@@ -110,11 +115,11 @@ export class History {
       else high = middle;
     }
     const frame = this.#frames[low];
-    // Between the ends of a batch nobody can go on: which of its changes came when is not told.
+    // A client cannot resume mid-batch, because individual changes carry no index.
     return frame?.from === index ? frame : undefined;
   }
 
-  /** Called after each batch and reset; returns how to stop. */
+  /** Calls `listener` after each batch and reset. Returns an unsubscribe function. */
   listen(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -142,7 +147,7 @@ export class History {
     this.#tell();
   }
 
-  /** Puts it into words, unless that is done or under way. */
+  /** Does nothing if serialisation has already started. */
   #write(frame: Kept): void {
     const { batch } = frame;
     if (batch === null) return;
@@ -162,7 +167,7 @@ export class History {
     this.#trim();
   }
 
-  /** The state is another one. */
+  /** Handles a state replacement. */
   #restart(): void {
     this.#doubtful = Math.max(this.#doubtful, this.#index);
     this.#clear();

@@ -1,12 +1,12 @@
-/** The kinds of records that `/api/v2` offers, and where one is found. */
+/** The collections of `/api/v2` and record lookup. */
 import type { KindName } from '../../../shared/contract/v2.ts';
 import type { Kind } from '../../../shared/domain/answers.ts';
 import type { Activity, Entities, State } from '../../../shared/domain/model.ts';
 
-/** What a record of each kind is. */
+/** The record type of each collection. */
 export type Records = Pick<Entities, Exclude<KindName, 'activity'>> & Readonly<{ activity: Activity }>;
 
-/** The name of each kind in paths, by its name in commands. */
+/** Maps a command's entity kind to its path segment. */
 export const PATH_OF = {
   filament: 'filaments',
   spool: 'spools',
@@ -16,12 +16,12 @@ export const PATH_OF = {
   activity: 'activity',
 } as const satisfies Record<Kind, KindName>;
 
-/** And the other way round. */
+/** The inverse of `PATH_OF`. */
 export const KIND_OF = Object.fromEntries(Object.entries(PATH_OF).map(([kind, path]) => [path, kind])) as {
   readonly [P in KindName]: Kind;
 };
 
-/** The record as it is now, also where it is archived. */
+/** Also searches the archive. */
 export function recordOf(shop: State, kind: KindName, id: string): Records[KindName] | undefined {
   switch (kind) {
     case 'jobs':
@@ -34,5 +34,5 @@ export function recordOf(shop: State, kind: KindName, id: string): Records[KindN
   }
 }
 
-/** Where the record is found. */
+/** Returns the record's URL path. */
 export const locationOf = (kind: KindName, id: string) => `/api/v2/${kind}/${encodeURIComponent(id)}`;

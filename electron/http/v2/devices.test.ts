@@ -1,4 +1,4 @@
-/** `/api/v2/devices` on loopback. That the LAN has no such thing: lan-attacks.test.ts. */
+/** `/api/v2/devices` on loopback. lan/attacks.test.ts checks that it is absent from the LAN server. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -66,7 +66,7 @@ async function ask(method: string, path = '', body?: unknown) {
   };
 }
 
-/** Refused as RFC 9457 has it, with that status and reason. */
+/** Expects RFC 9457 problem details with the given status and detail. */
 async function expectProblem(answer: ReturnType<typeof ask>, status: number, detail: RegExp): Promise<void> {
   const { status: told, json, type, cache } = await answer;
   expect(type).toBe('application/problem+json; charset=utf-8');
@@ -79,8 +79,8 @@ async function expectProblem(answer: ReturnType<typeof ask>, status: number, det
   expect(told).toBe(status);
 }
 
-describe('a device', () => {
-  it('is added with a token that is told once, listed without it, and removed', async () => {
+describe("device routes", () => {
+  it("adds, lists and removes a device, returning its token only once", async () => {
     const added = await ask('POST', '', { name: ' Tablet ' });
     expect(added).toMatchObject({ status: 201, cache: 'no-store' });
     const { device, token, url: address, lan: door } = DeviceAdded.parse(added.json);
@@ -96,34 +96,34 @@ describe('a device', () => {
     expect(devices.find(token)).toBeNull();
   });
 
-  it('with a name like no other of percent signs and slashes is removed as well', async () => {
+  it("removes a device whose name contains percent signs and slashes", async () => {
     const name = 'Büro 1/2 100 %?#';
     expect((await ask('POST', '', { name })).status).toBe(201);
     expect((await ask('DELETE', `/${encodeURIComponent(name)}`)).status).toBe(200);
   });
 });
 
-describe('what cannot be is refused with a reason', () => {
+describe("errors", () => {
   it.each([
     ['no name', {}, /name/],
     ['an empty name', { name: '  ' }, /name: must not be empty/],
     ['a long name', { name: 'x'.repeat(10_000) }, /name: must be at most 80 characters/],
-    ['a name that a terminal would obey', { name: '\u001b[2J' }, /control characters/],
-    ['more than a name', { name: 'x', token: 'mine' }, /token/],
-    ['no object', [], /Body/],
-  ])('%s', async (_what, body, reason) => {
+    ['a name with terminal escapes', { name: '\u001b[2J' }, /control characters/],
+    ['an unknown field', { name: 'x', token: 'mine' }, /token/],
+    ['a non-object body', [], /Body/],
+  ])("returns 400 for %s", async (_what, body, reason) => {
     await expectProblem(ask('POST', '', body), 400, reason);
     expect(devices.list()).toEqual([]);
   });
 
-  it('a name that is taken, one that nobody has, a method that is not known', async () => {
+  it("rejects a duplicate name, an unknown name and an unsupported method", async () => {
     await ask('POST', '', { name: 'Tablet' });
     await expectProblem(ask('POST', '', { name: 'TABLET' }), 409, /named TABLET already/);
     await expectProblem(ask('DELETE', '/Phone'), 404, /Device Phone not found/);
     await expectProblem(ask('PUT', '', {}), 405, /Allowed methods: GET, HEAD, POST/);
   });
 
-  it('a device while the door is shut; it can be removed all the same', async () => {
+  it("rejects adding but allows removing while LAN access is off", async () => {
     await ask('POST', '', { name: 'Tablet' });
     lan = null;
     await expectProblem(ask('POST', '', { name: 'Phone' }), 409, /--lan-http HOST:PORT/);
@@ -131,14 +131,14 @@ describe('what cannot be is refused with a reason', () => {
     expect((await ask('DELETE', '/Tablet')).status).toBe(200);
   });
 
-  it('anything, where the list is damaged', async () => {
+  it("returns 503 if the device list is corrupt", async () => {
     failure = new DevicesError('devices.json is damaged.');
     for (const answer of [ask('GET'), ask('POST', '', { name: 'Tablet' }), ask('DELETE', '/Tablet')])
       await expectProblem(answer, 503, /devices\.json is damaged/);
     expect((await fetch(`${url}/api/v2/devices`)).headers.get('retry-after')).toBe('60');
   });
 
-  it('a web page of somebody else', async () => {
+  it("returns 403 for cross-origin requests", async () => {
     const answer = await fetch(`${url}/api/v2/devices`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', origin: 'http://evil.example' },

@@ -1,4 +1,4 @@
-/** `/api/v2/devices`: who may come over the LAN. For this machine alone; the LAN's own server does not have it. */
+/** `/api/v2/devices` manages LAN access. It is served on loopback only. */
 import { z } from 'zod';
 import {
   type DeviceAdded,
@@ -12,9 +12,9 @@ import { DeviceRefused, type Devices, DevicesError } from '../lan/devices.ts';
 import { Refused } from '../errors.ts';
 
 export type DeviceDesk = Readonly<{
-  /** Throws DevicesError where the list cannot be read. */
+  /** Throws `DevicesError` if the list cannot be read. */
   devices: () => Devices;
-  /** Where devices come in; null: nowhere. */
+  /** Returns the LAN endpoint, or null if LAN access is off. */
   lan: () => LanDoor | null;
 }>;
 
@@ -38,7 +38,7 @@ export function registerDevices(app: ZodApp, { devices, lan }: DeviceDesk): void
     }
     const { device, token } = await orRefuse(devices).add(name).catch(refuse);
     reply.code(201).header('cache-control', 'no-store');
-    // Behind the #, so that it reaches no server and no log.
+    // In the fragment, the token never reaches a server or a log.
     return { device, token, url: `${door.origins[0] ?? ''}/#token=${token}`, lan: door };
   });
 
@@ -60,7 +60,6 @@ function orRefuse(devices: () => Devices): Devices {
   }
 }
 
-/** In the words of what was in the way. */
 function refuse(cause: unknown): never {
   if (cause instanceof DeviceRefused) throw new Refused(409, cause.message);
   if (cause instanceof DevicesError) throw new Refused(503, cause.message, { 'retry-after': '60' });

@@ -1,4 +1,4 @@
-/** Slow clients and silent ones. */
+/** Event streams with slow and stalled clients. */
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -35,7 +35,7 @@ beforeEach(async () => {
   });
 });
 
-/** @param reads false: it takes the head and then nothing */
+/** @param reads false to stop reading after the headers */
 async function open(after: number, reads = true): Promise<EventClient> {
   const client = new EventClient(port, `/${after}`);
   onTestFinished(() => client.close());
@@ -48,7 +48,7 @@ async function open(after: number, reads = true): Promise<EventClient> {
   return client;
 }
 
-/** A change of about that many characters. */
+/** Commits a change of roughly the given size. */
 function change(characters: number): Promise<unknown> {
   const product = { material: 'PLA', colour: 'x' };
   const count = Math.max(1, Math.round(characters / 1_000));
@@ -66,8 +66,8 @@ function change(characters: number): Promise<unknown> {
 const indexes = (client: EventClient) => client.data<ChangeBatch>('change').map(({ to }) => to);
 const upTo = (last: number) => Array.from({ length: last }, (_, n) => n + 1);
 
-describe('a client that is up to date', () => {
-  it('and then reads nothing is cut off with a MiB unsent, and goes on later', async () => {
+describe("caught-up client", () => {
+  it("is disconnected with 1 MiB unsent and can reconnect", async () => {
     const client = await open(0);
     client.pause();
     const [response] = responses;
@@ -79,7 +79,7 @@ describe('a client that is up to date', () => {
     expect(response?.destroyed).toBe(true);
     client.resume();
     await soon(() => client.ended).toBe(false);
-    // What the system had taken for it may be more than is kept.
+    // The socket buffers may have held more than the change buffer retains.
     const known = Number(client.lastId);
     const isKept = history.reaches(known);
     const again = await open(known);
@@ -88,7 +88,7 @@ describe('a client that is up to date', () => {
     expect(again.data('reset')).toHaveLength(isKept ? 0 : 1);
   });
 
-  it('and reads gets everything', async () => {
+  it("receives every change if it keeps reading", async () => {
     const client = await open(0);
     for (let n = 0; n < 50; n += 1) {
       await change(100_000);
@@ -98,8 +98,8 @@ describe('a client that is up to date', () => {
   });
 });
 
-describe('a client that was away', () => {
-  it('is told megabytes that it missed, as fast as it reads, with what changes meanwhile', async () => {
+describe("resuming client", () => {
+  it("receives a large backlog at its own pace, followed by new changes", async () => {
     for (let n = 0; n < 40; n += 1) await change(100_000);
     const client = await open(0, false);
     await change(1_000);
@@ -109,7 +109,7 @@ describe('a client that was away', () => {
     expect(client.ended).toBeNull();
   });
 
-  it('and is overtaken by what is forgotten begins anew', async () => {
+  it("is reset if its backlog is evicted", async () => {
     for (let n = 0; n < 30; n += 1) await change(190_000);
     const client = await open(0, false);
     await new Promise((resolve) => setTimeout(resolve, 30));
@@ -117,7 +117,7 @@ describe('a client that was away', () => {
     client.resume();
     await soon(() => client.lastId).toBe('90');
     expect(client.data('reset').length).toBeGreaterThan(0);
-    // Between two beginnings there is no gap.
+    // There are no gaps between resets.
     let last = 0;
     for (const { event, id } of client.events) {
       if (event === 'change') expect(Number(id)).toBe(last + 1);
@@ -126,15 +126,15 @@ describe('a client that was away', () => {
   });
 });
 
-describe('while nothing changes', () => {
-  it('a comment comes now and then', async () => {
+describe("idle stream", () => {
+  it("sends heartbeat comments", async () => {
     heartbeatMs = 20;
     const client = await open(0);
     await soon(() => client.comments.length).toBeGreaterThan(2);
     expect(client.events).toEqual([]);
   });
 
-  it('a client that takes nothing is not kept', async () => {
+  it("disconnects a client that reads nothing", async () => {
     for (let n = 0; n < 30; n += 1) await change(190_000);
     heartbeatMs = 100;
     const client = await open(0, false);

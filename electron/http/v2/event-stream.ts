@@ -1,29 +1,29 @@
-/** One client's stream of changes: what follows the index that it knows, then everything as it comes. */
+/** One client's event stream: replays missed changes, then streams live ones. */
 import type { ServerResponse } from 'node:http';
 import type { Logger } from '../../logging/logger.ts';
 import { ownTurn } from '../../viewer/turns.ts';
 import type { History } from './change-buffer.ts';
 
-/** A client that is up to date and then leaves more than this lying is cut off. */
+/** A caught-up client with a larger backlog is disconnected. */
 export const MAX_UNSENT_BYTES = 1024 * 1024;
-/** While it is told what it missed, a client with more unsent than this is waited for. */
+/** During replay, writing pauses above this backlog. */
 const WAIT_AT_BYTES = MAX_UNSENT_BYTES / 2;
-/** Written in one turn of the event loop. */
+/** Bytes written before yielding the event loop. */
 const TURN_BYTES = 64 * 1024;
 export const HEARTBEAT_MS = 15_000;
 
 export type StreamOptions = Readonly<{
-  /** Where the client is; null: it knows nothing yet. */
+  /** The last index the client has seen, or null for a new client. */
   after: number | null;
-  /** Which shop's index it is; told with every reset. */
+  /** Returns the shop ID, which is sent with every reset. */
   shop: () => string;
   log: Logger;
   heartbeatMs?: number;
 }>;
 
 /**
- * Writes to `response`, whose head is written, until the client goes, is too slow, or the returned function is called.
- * A client that is known to be at an index that the history does not reach is told to begin anew (`reset`).
+ * Streams until the client disconnects or falls behind, or the returned function is called. The headers must
+ * already be written. Sends `reset` if the buffer cannot resume from the client's index.
  */
 export function streamEvents(response: ServerResponse, history: History, options: StreamOptions): () => void {
   const { after, shop, log, heartbeatMs = HEARTBEAT_MS } = options;
@@ -52,7 +52,9 @@ export function streamEvents(response: ServerResponse, history: History, options
     write(`id: ${at}\nevent: reset\ndata: ${data}\n\n`);
   };
 
-  /** Writes what there is. It is alone at it, and looks once more before it ends. */
+  /**
+   * Writes all available frames. Only one call runs at a time, and it picks up frames that arrive meanwhile.
+   */
   const pump = async () => {
     if (isPumping) return;
     isPumping = true;
@@ -80,7 +82,7 @@ export function streamEvents(response: ServerResponse, history: History, options
         await ownTurn();
       }
     }
-    // What it missed may still be put into words.
+    // Missed batches may still be being serialised.
     isFollowing ||= at === history.index;
     isPumping = false;
   };
@@ -93,7 +95,7 @@ export function streamEvents(response: ServerResponse, history: History, options
 
   const unlisten = history.listen(go);
   const heartbeat = setInterval(() => {
-    // Since the last one it has taken nothing, although there was something to take.
+    // The client has read none of its backlog since the last heartbeat.
     if (response.writableLength > 0 && !hasTaken) {
       cut();
       return;
@@ -107,7 +109,7 @@ export function streamEvents(response: ServerResponse, history: History, options
 
   if (after !== null && history.reaches(after)) {
     at = after;
-    // So that it goes on from here even where nothing comes before it is cut off.
+    // Set the event ID now, so that the client can resume even if no event follows.
     write(`id: ${at}\n\n`);
   } else reset();
   go();
@@ -118,7 +120,7 @@ export function streamEvents(response: ServerResponse, history: History, options
   };
 }
 
-/** Resolves once the client has taken what it was sent, or will take nothing any more. */
+/** Resolves on `drain` or `close`. */
 function drained(response: ServerResponse): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {

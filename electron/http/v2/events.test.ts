@@ -1,4 +1,4 @@
-/** `GET /api/v2/events` as its clients meet it. */
+/** `GET /api/v2/events` over HTTP. */
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
@@ -19,7 +19,7 @@ function open(query = '', lastId = ''): EventClient {
   onTestFinished(() => client.close());
   return client;
 }
-/** Opened, and told where it is. */
+/** Opens a stream and waits for its first event ID. */
 async function opened(query = '', lastId = ''): Promise<EventClient> {
   const client = open(query, lastId);
   await soon(() => client.status).toBe(200);
@@ -34,8 +34,8 @@ const add = (note = '') => {
 const changes = (client: EventClient) => client.data<ChangeBatch>('change');
 const resets = (client: EventClient) => client.data<{ index: number; shop: string }>('reset');
 
-describe('a stream', () => {
-  it('begins with where it is, and tells what changes with whole records', async () => {
+describe("event stream", () => {
+  it("starts with a reset, then sends changes with complete records", async () => {
     await add();
     const client = await opened();
     await add();
@@ -56,24 +56,24 @@ describe('a stream', () => {
     ['?after=1', ''],
     ['', '1'],
     ['?after=0', '1'],
-  ])('asked for %s with Last-Event-ID %j goes on after that', async (query, lastId) => {
+  ])("resumes for query %s and Last-Event-ID %j", async (query, lastId) => {
     for (let n = 0; n < 3; n += 1) await add();
     const client = await opened(query, lastId);
     await soon(() => changes(client).map(({ to }) => to)).toEqual([2, 3]);
     expect(resets(client)).toEqual([]);
   });
 
-  it('that is up to date is told where it is, so that it goes on from there', async () => {
+  it("sends only the event ID to a caught-up client", async () => {
     await add();
     const client = await opened('?after=1');
     expect([client.lastId, client.events]).toEqual(['1', []]);
   });
 
   it.each([
-    ['?after=7', '', 'is ahead of what is here'],
-    ['', 'seven', 'is none of ours'],
-    ['?after=1&shop=other', '', 'is of another shop'],
-  ])('%s %j %s, and begins anew', async (query, lastId) => {
+    ['?after=7', '', 'is in the future'],
+    ['', 'seven', 'is malformed'],
+    ['?after=1&shop=other', '', 'is from another shop'],
+  ])("resets if the position %s %j %s", async (query, lastId) => {
     for (let n = 0; n < 2; n += 1) await add();
     const client = await opened(query, lastId);
     await soon(() => resets(client)).toEqual([{ index: 2, shop: 'solo' }]);
@@ -81,13 +81,13 @@ describe('a stream', () => {
     await soon(() => changes(client).map(({ to }) => to)).toEqual([3]);
   });
 
-  it('of this shop goes on', async () => {
+  it("resumes if the shop ID matches", async () => {
     await add();
     const client = await opened('?after=0&shop=solo');
     await soon(() => changes(client).map(({ to }) => to)).toEqual([1]);
   });
 
-  it('begins anew where the state was replaced, and again for whoever was away then', async () => {
+  it("resets connected and resuming clients after the state is replaced", async () => {
     await add();
     const client = await opened('?after=0');
     served.solo.replaceState();
@@ -97,7 +97,7 @@ describe('a stream', () => {
     for (const one of [client, await opened('', '2')]) await soon(() => one.lastId).toBe('2');
   });
 
-  it('begins anew where what is missing is not kept any more', async () => {
+  it("resets if the missed changes have been evicted", async () => {
     for (let n = 0; n < 5; n += 1) await add('x'.repeat(500));
     for (let n = 0; n < 10_000; n += 1) await served.solo.execute({ type: 'printer.clear', id: 'none' });
     const client = await opened('?after=3');
@@ -105,18 +105,18 @@ describe('a stream', () => {
   });
 
   it.each(['after=x', 'after=-1', 'after=1.5', 'since=1', 'consistency=x'])(
-    '?%s is refused',
+    "returns 400 for ?%s",
     async (query) => {
       expect(await call(served, 'GET', `/api/v2/events?${query}`)).toMatchObject({ status: 400 });
     },
   );
 
-  it('is not asked for by another method', async () => {
+  it("returns 405 for other methods", async () => {
     for (const method of ['HEAD', 'POST', 'DELETE'])
       expect((await fetch(`${served.url}/api/v2/events`, { method })).status).toBe(405);
   });
 
-  it('is only for pages of this workstation', async () => {
+  it("rejects cross-site requests", async () => {
     const ask = (headers: Record<string, string>) => forge(served, 'GET', '/api/v2/events', headers);
     expect((await ask({ host: 'evil.example' })).status).toBe(403);
     const host = `127.0.0.1:${served.port}`;
@@ -124,7 +124,7 @@ describe('a stream', () => {
     expect((await ask({ host, 'sec-fetch-site': 'cross-site' })).status).toBe(403);
   });
 
-  it('is not opened without a majority, unless what is here will do', async () => {
+  it("returns 503 without a quorum unless consistency is local", async () => {
     const before = await opened();
     served.solo.setMode('readingOnly');
     const refused = await call(served, 'GET', '/api/v2/events');
@@ -134,7 +134,7 @@ describe('a stream', () => {
   });
 });
 
-it('whoever is cut off anywhere and comes back gets every change once, in order', async () => {
+it("delivers every change once and in order across arbitrary reconnects", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.record({ writes: fc.nat({ max: 6 }), cut: fc.boolean(), early: fc.boolean() }), {
@@ -165,8 +165,8 @@ it('whoever is cut off anywhere and comes back gets every change once, in order'
   );
 });
 
-describe('a server', () => {
-  it('has room for so many streams, and again when one is gone', async () => {
+describe("server", () => {
+  it("limits concurrent streams and frees a slot on disconnect", async () => {
     const clients = await Promise.all(Array.from({ length: MAX_STREAMS }, () => opened()));
     const tooMany = await call(served, 'GET', '/api/v2/events');
     expect([tooMany.status, tooMany.headers.get('retry-after')]).toEqual([503, '10']);
@@ -179,7 +179,7 @@ describe('a server', () => {
     }).toBe(200);
   });
 
-  it('that stops ends them as they should be ended, and watches nothing any more', async () => {
+  it("ends streams cleanly and unsubscribes on shutdown", async () => {
     const clients = [await opened(), await opened()];
     const began = performance.now();
     await served.http.close();

@@ -1,4 +1,4 @@
-/** `GET /api/v2/events`: everything that changes, as server-sent events (WHATWG HTML § 9.2). */
+/** `GET /api/v2/events` streams all changes as server-sent events (WHATWG HTML §9.2). */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Logger } from '../../logging/logger.ts';
@@ -65,10 +65,10 @@ export function registerEvents(
     const isOfOther = query.shop !== undefined && query.shop !== shop();
     const after = isOfOther ? null : startOf(request.headers['last-event-id'], query.after);
     reply.hijack();
-    // Those that forbid things to browsers.
+    // Carry over the security headers.
     for (const [name, value] of Object.entries(reply.getHeaders()))
       if (value !== undefined) raw.setHeader(name, value);
-    // Nothing else comes over this connection; so it ends with the stream.
+    // The connection is not reused after the stream ends.
     raw.writeHead(200, { ...HEAD, connection: 'close' });
     const more = heartbeatMs === undefined ? {} : { heartbeatMs };
     const stop = streamEvents(raw, history, { after, shop, log, ...more });
@@ -98,7 +98,7 @@ export function registerEvents(
   });
 }
 
-/** A Last-Event-ID that is none of ours is somebody who has to begin anew. */
+/** Returns null, which causes a reset, if the index is missing or malformed. */
 function startOf(header: string | string[] | undefined, after: string | undefined): number | null {
   const told = header ?? after;
   return typeof told === 'string' && INDEX.test(told) ? Number(told) : null;

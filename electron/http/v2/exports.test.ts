@@ -1,4 +1,4 @@
-/** Exports that nobody reads: each keeps the records as they were, which costs memory and something with every change. */
+/** Stalled exports. Each holds a read snapshot, which uses memory and slows every write. */
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -9,7 +9,7 @@ import { MAX_EXPORTS, registerExports } from './exports.ts';
 import { soon } from './testing/soon.ts';
 import { job, Workday } from './testing/tables.ts';
 
-/** Some 20 MB of jobs: more than the buffers of a connection take. */
+/** About 20 MB of jobs, more than the socket buffers hold. */
 async function largeShop(unreadMs?: number) {
   const day = new Workday();
   for (let n = 0; n < 200; n++) day.put(job(`J-${n}`, { note: 'n'.repeat(100_000) }));
@@ -34,7 +34,7 @@ async function largeShop(unreadMs?: number) {
     app.server.closeAllConnections();
     return app.close();
   });
-  /** Resolves with the head; nothing behind it is read. */
+  /** Resolves with the headers, leaving the body unread. */
   const ask = async (path = 'export', method = 'GET') => {
     const [response] = (await once(get(`${url}/api/v2/${path}`, { method }), 'response')) as [
       IncomingMessage,
@@ -44,7 +44,7 @@ async function largeShop(unreadMs?: number) {
   return { ask, kept };
 }
 
-it('only so many are under way: the next is asked to come again, until one has ended', async () => {
+it("returns 503 over the concurrency limit until an export ends", async () => {
   const { ask, kept } = await largeShop();
   const [first] = await Promise.all(Array.from({ length: MAX_EXPORTS }, () => ask()));
   for (const path of ['export', 'export/jobs'])
@@ -55,7 +55,7 @@ it('only so many are under way: the next is asked to come again, until one has e
   expect((await ask()).statusCode).toBe(200);
 });
 
-it('those that were read to their end leave room', async () => {
+it("frees the slot of a completed export", async () => {
   const { ask } = await largeShop();
   for (let n = 0; n <= MAX_EXPORTS; n++) {
     const response = await ask('export/printers');
@@ -64,7 +64,7 @@ it('those that were read to their end leave room', async () => {
   }
 });
 
-it('one of which only the head is asked for is not made', async () => {
+it("does not generate the body for HEAD", async () => {
   const { ask, kept } = await largeShop();
   for (let n = 0; n < 3 * MAX_EXPORTS; n++) {
     (await ask('export', 'HEAD')).resume();
@@ -73,14 +73,14 @@ it('one of which only the head is asked for is not made', async () => {
   await soon(() => kept.now).toBe(0);
 });
 
-it('one that is not read on is broken off, which its reader can tell', async () => {
+it("aborts a stalled export in a way the client can detect", async () => {
   const { ask, kept } = await largeShop(300);
   const response = await ask();
   await soon(() => kept.now).toBe(0);
   await expect(once(response.resume(), 'end')).rejects.toThrow('aborted');
 });
 
-it('one that is read goes on, however long it takes', async () => {
+it("never aborts a slow export that keeps making progress", async () => {
   const { ask } = await largeShop(60_000);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());

@@ -1,4 +1,4 @@
-/** `GET /api/v2/export…`: tables as CSV, and everything as one JSON, in slices of the event loop. */
+/** `GET /api/v2/export…` streams a table as CSV or all data as JSON, without blocking the event loop. */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type ExportName, SHEET_NAMES } from '../../../shared/contract/files.ts';
@@ -13,10 +13,10 @@ import { upToDate } from '../consistency.ts';
 import { createRoom } from '../concurrency-limit.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
-/** So many at a time at each door: while one is under way, every change also keeps for it what was there before. */
+/** Per server. Each export holds a read snapshot, which adds work to every write. */
 export const MAX_EXPORTS = 8;
 
-/** Puts both calls on `app`. They answer 503 while `MAX_EXPORTS` are under way. */
+/** Both routes return 503 while `MAX_EXPORTS` exports are in flight. */
 export function registerExports(app: ZodApp, workstation: Workstation, unreadMs?: number): void {
   const room = createRoom(MAX_EXPORTS);
   const answer = async (

@@ -1,4 +1,4 @@
-/** By what a list can be narrowed down: one field a row, in which an empty value means "none". */
+/** List filters, one per field. An empty value matches an unset field. */
 import { z } from 'zod';
 import type { KindName } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
@@ -9,18 +9,16 @@ import type { Records } from './collections.ts';
 type Query = Readonly<Record<string, string | undefined>>;
 type Field<E> = Readonly<{
   schema: z.ZodType<string, string>;
-  /** @param query everything that was asked */
+  /** @param query all query parameters */
   holds: (record: E, asked: string, query: Query) => boolean;
 }>;
 type Filters = { readonly [K in KindName]: Readonly<Record<string, Field<Records[K]>>> };
 
 const Text = z.string().max(200, 'must be at most 200 characters');
-/** Exactly this id. */
 const id = <E>(of: (record: E) => string | null): Field<E> => ({
   schema: Text,
   holds: (record, asked) => (of(record) ?? '') === asked,
 });
-/** These words, in any letter case. */
 const words = <E>(of: (record: E) => string | null): Field<E> => ({
   schema: Text,
   holds: (record, asked) => sameText(of(record) ?? '', asked),
@@ -95,14 +93,14 @@ export const FILTERS: Filters = {
   },
 };
 
-/** The fields of a kind as a schema's shape. */
+/** Returns a collection's filters as a zod shape. */
 export function filterShape(kind: KindName): Record<string, z.ZodOptional> {
   return Object.fromEntries(
     Object.entries<Field<never>>(FILTERS[kind]).map(([name, { schema }]) => [name, schema.optional()]),
   );
 }
 
-/** Whether a record is what was asked for. @param query as the shape let it through */
+/** Builds a predicate from a query validated against `filterShape`. */
 export function filterOf<K extends KindName>(kind: K, query: Query): (record: Records[K]) => boolean {
   const asked = Object.entries<Field<Records[K]>>(FILTERS[kind]).flatMap(([name, { holds }]) => {
     const value = query[name];

@@ -1,4 +1,4 @@
-/** Whatever is sent to the writes of `/api/v2`. */
+/** Fuzzes the `/api/v2` write routes and cursors. */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../shared/testing/depth.ts';
@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => served.http.close());
 
 const ids = ['P1', 'S1', 'J1', 'F1', 'PR-0001', 'S-0001', 'J-0001', 'F-0001', 'P-0001', '1', '2'];
-/** Of these some make a command that is carried out. */
+/** Some combinations of these make a valid command. */
 const sound = fc.constantFrom<unknown>(
   ...ids,
   1,
@@ -29,7 +29,7 @@ const sound = fc.constantFrom<unknown>(
   [],
   ['a'],
 );
-/** Values as a careless or hostile client might send them. NaN and Infinity become null in JSON. */
+/** Values that a careless or hostile client might send. NaN and Infinity become null in JSON. */
 const value = fc.oneof(
   sound,
   fc.constantFrom<unknown>(
@@ -54,7 +54,7 @@ const value = fc.oneof(
   fc.jsonValue({ maxDepth: 4 }),
 );
 
-/** What a field may well hold, so that some commands are carried out; all of these are said. */
+/** Valid values, sent for every field listed here so that some commands succeed. */
 const USUAL: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   ...{ maker: fc.constantFrom('a', 'b'), model: fc.constant('c'), material: fc.constant('PLA') },
   ...{ colour: fc.constantFrom('x', 'y', 'z'), file: fc.constant('a'), weightMg: fc.constantFrom(1, 5) },
@@ -89,7 +89,7 @@ const anyWrite = fc.constantFrom(...COMMAND_TYPES).chain((type) => {
   return fc.record({ type: fc.constant(type), id, body });
 });
 
-/** What a shop needs so that some of it can be carried out. */
+/** Seed data that lets some commands succeed. */
 const SHOP = [
   ['/printers', { id: 'P1', maker: 'a', model: 'b' }],
   [
@@ -99,12 +99,12 @@ const SHOP = [
   ['/jobs', { id: 'J1', file: 'a', weightMg: 1, material: 'PLA', copies: 50 }],
 ] as const;
 
-/** What a client can send as a header at all. */
+/** Characters that can be sent in a header. */
 const SENT = /^[\t\x20-\x7e\x80-\xff]*$/;
 const everything = () => recordsOf(served) + String(served.solo.shop.archive.activity.length);
 
-describe('whatever is sent', () => {
-  it('writes answer 2xx, or 4xx with a problem and without a change', async () => {
+describe("/api/v2 fuzzing", () => {
+  it("writes return 2xx, or 4xx with problem details and no state change", async () => {
     for (const [path, body] of SHOP) expect((await write(served, 'POST', path, body)).status).toBe(201);
     const carriedOut = new Set<string>();
     await fc.assert(
@@ -123,7 +123,7 @@ describe('whatever is sent', () => {
         }
         expect(answer.status, JSON.stringify(answer.body)).toBeGreaterThanOrEqual(400);
         expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(500);
-        // An id of dots or none makes another path, which is none; all others are problems of their own.
+        // An empty or all-dots ID hits an unknown route, which also returns problem details.
         const told = Problem.parse(answer.body);
         expect(told.status).toBe(answer.status);
         expect(told.detail).toMatch(/\S/);
@@ -132,12 +132,12 @@ describe('whatever is sent', () => {
       }),
       { numRuns: 2_000 },
     );
-    // Or the generator would have tested refusals only.
+    // Guards against a generator that produces only invalid requests.
     expect(carriedOut.size).toBeGreaterThan(10);
     expect(served.logged).toEqual([]);
   });
 
-  it('headers are a key and a name, or 4xx without a change', async () => {
+  it("arbitrary headers succeed, or return 400 with no state change", async () => {
     const header = fc.oneof(
       fc.string({ unit: 'binary-ascii' }).map((text) => text.replace(/[\r\n\0]/g, ' ')),
       fc.string({ unit: 'grapheme' }).map((text) => encodeURIComponent(text)),
@@ -163,7 +163,7 @@ describe('whatever is sent', () => {
     );
   });
 
-  it('a cursor is one of ours, or 400', async () => {
+  it("arbitrary cursors return 200 or 400", async () => {
     const word = fc.oneof(
       fc.string(),
       fc.base64String(),
@@ -196,7 +196,7 @@ describe('whatever is sent', () => {
     expect(served.logged).toEqual([]);
   });
 
-  it('every list still is one afterwards', async () => {
+  it("lists still work afterwards", async () => {
     for (const kind of ['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])
       expect((await call(served, 'GET', `/api/v2/${kind}`)).body).toHaveProperty('items');
   });

@@ -1,4 +1,4 @@
-/** A file sent again under its key, on whichever workstation: done once, and answered as the first time. */
+/** Retrying an import with the same key applies it once and returns the original result. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { recordsOf, type Served, serveSolo } from '../../testing/http.ts';
@@ -37,8 +37,8 @@ const spool = (id?: string): CommandInput => ({
 const SPOOLS =
   'ID,Filament,Total,Remaining,Note,Invoice\n,F1,1000,,a\nX1,F1,1000,,\nX2,F1,,,seen\n,F1,1000,,b\n';
 
-describe('the same file under the same key', () => {
-  it('is done once, and told with the ids that its records really got', async () => {
+describe("same file and key", () => {
+  it("imports once and reports the IDs actually assigned", async () => {
     await run(PRODUCT, spool('X2'));
     const first = await bring('spools', SPOOLS, 'same-key-1');
     expect(first).toMatchObject({ status: 200, body: { applied: true, counts: { creates: 3, changes: 1 } } });
@@ -47,7 +47,7 @@ describe('the same file under the same key', () => {
       { line: 2, id: 'S-0001' },
       { line: 5, id: 'S-0002' },
     ]);
-    // Whatever happens to the shop in between.
+    // Later changes must not affect the result.
     await run(spool(), { type: 'spool.edit', id: 'X2', note: 'changed by hand' });
     const before = recordsOf(served);
     expect(first.body).toMatchObject({ kind: 'spools', ignored: ['Invoice'] });
@@ -60,7 +60,7 @@ describe('the same file under the same key', () => {
     expect(byLine(again.body.creates)).toEqual(byLine(first.body.creates));
   });
 
-  it('is told the same whatever became of the one record that it made', async () => {
+  it("returns the same result after the imported record is edited", async () => {
     await run(PRODUCT);
     const first = await bring('spools', 'Filament,Total\nF1,1000\n', 'same-key-8');
     expect(first.body.creates).toEqual([{ line: 2, id: 'S-0001' }]);
@@ -71,7 +71,7 @@ describe('the same file under the same key', () => {
     expect((await bring('spools', 'ID,Filament,Total\nX1,F1,1000\n', 'same-key-9')).body).toEqual(named.body);
   });
 
-  it('is told the same where products made by the first stand in its way now', async () => {
+  it("returns the same result even if the imported products would now conflict", async () => {
     const csv = 'Maker,Material,Colour\na,PLA,Red\nb,PLA,Blue\n';
     const first = await bring('filament', csv, 'same-key-2');
     expect(first.body.creates.map(({ id }) => id)).toEqual(['F-0001', 'F-0002']);
@@ -82,7 +82,7 @@ describe('the same file under the same key', () => {
     });
   });
 
-  it("is told the same of another program's file", async () => {
+  it("returns the same result for a Spoolman file", async () => {
     const filament = { id: 3, name: 'Orange', material: 'PETG', diameter: 1.75, vendor: { name: 'P' } };
     const file = JSON.stringify([{ id: 7, remaining_weight: 800, initial_weight: 1000, filament }]);
     const first = await bring('spoolman', file, 'same-key-3');
@@ -91,7 +91,7 @@ describe('the same file under the same key', () => {
     expect(new Set(again.body.creates.map(({ id }) => id))).toEqual(new Set(['F-SM-3', 'S-SM-7']));
   });
 
-  it('tells of many equal spools, which are one change, each with its id', async () => {
+  it("reports individual IDs for identical spools created by one command", async () => {
     await run(PRODUCT);
     const rows = ',F1,1000\n'.repeat(1_200);
     const first = await bring('spools', `ID,Filament,Total\n${rows}`, 'same-key-4');
@@ -102,7 +102,7 @@ describe('the same file under the same key', () => {
     expect((await bring('spools', `ID,Filament,Total\n${rows}`, 'same-key-4')).body).toEqual(first.body);
   });
 
-  it('whose first answer was lost on the way is carried out, once', async () => {
+  it("imports once when retried after an unknown outcome", async () => {
     await run(PRODUCT);
     served.solo.failNext(new UnknownOutcome('it is not known'));
     expect((await bring('spools', SPOOLS.replace(/^X2.*\n/m, ''), 'same-key-5')).status).toBe(504);
@@ -111,7 +111,7 @@ describe('the same file under the same key', () => {
     expect(served.solo.shop.spools.size).toBe(3);
   });
 
-  it('sent twice at once is done once, and both are told', async () => {
+  it("imports once for concurrent requests and responds to both", async () => {
     await run(PRODUCT);
     const sent = ['F1,1\n', 'F1,1\n'].map((row) => bring('spools', `Filament,Total\n${row}`, 'same-key-6'));
     for (const { status, body } of await Promise.all(sent))
@@ -120,15 +120,15 @@ describe('the same file under the same key', () => {
   });
 });
 
-it('another file under the same key is refused', async () => {
+it("rejects a different file with the same key", async () => {
   await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'used-key-1');
   const other = await bring('printers', 'ID,Maker,Model\nP2,a,b\n', 'used-key-1');
   expect(other).toMatchObject({ status: 422, body: { code: 'keyReused' } });
   expect(served.solo.shop.printers.size).toBe(1);
 });
 
-describe('a shop that moves on while a file is looked at', () => {
-  /** What others do just before the first of the file's changes is carried out. */
+describe("concurrent changes during planning", () => {
+  /** Runs the commands just before the import's first attempt. */
   function meanwhile(...commands: CommandInput[]): void {
     const execute = served.solo.execute.bind(served.solo);
     vi.spyOn(served.solo, 'execute').mockImplementationOnce(async (command, by) => {
@@ -137,27 +137,27 @@ describe('a shop that moves on while a file is looked at', () => {
     });
   }
 
-  it('takes no id away from it that was only foreseen', async () => {
+  it("replans if a predicted ID is taken", async () => {
     await run(PRODUCT, { type: 'printer.create', id: 'P1', maker: 'a', model: 'b', slots: 4 });
     meanwhile(spool());
-    // The spool goes into a slot, so that its id has to be known beforehand.
+    // Loading the spool into a slot requires predicting its ID.
     const done = await bring('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-1');
     expect(done).toMatchObject({ status: 200, body: { creates: [{ line: 2, id: 'S-0002' }] } });
     expect(served.solo.shop.printers.get('P1')?.loaded).toEqual(['S-0002']);
   });
 
-  it('makes an edit of what was new', async () => {
+  it("turns a create into an edit if the record now exists", async () => {
     meanwhile({ type: 'printer.create', id: 'P1', maker: 'a', model: 'other' });
     const done = await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-2');
     expect(done).toMatchObject({ status: 200, body: { counts: { creates: 0, changes: 1 } } });
     expect(served.solo.shop.printers.get('P1')?.model).toBe('b');
   });
 
-  it('again and again is given up, and nothing is done', async () => {
+  it("gives up after repeated conflicts without importing anything", async () => {
     let n = 0;
     const execute = served.solo.execute.bind(served.solo);
     vi.spyOn(served.solo, 'execute').mockImplementation(async (command, by) => {
-      // Each time somebody takes the id that was foreseen.
+      // Take the predicted ID on every attempt.
       await execute(spool());
       n += 1;
       return execute(command, by);
@@ -171,14 +171,14 @@ describe('a shop that moves on while a file is looked at', () => {
     expect(await bring('spools', 'Filament,Total,Printer\nF1,1000,P1\n', 'moved-key-4')).toEqual(refused);
   });
 
-  it('and does not know files yet says so', async () => {
+  it("returns tooNew if the cluster does not support imports yet", async () => {
     const tooNew = { ok: false, refusal: { code: 'tooNew', params: {} } } as const;
     vi.spyOn(served.solo, 'execute').mockResolvedValue(tooNew);
     const refused = await bring('printers', 'ID,Maker,Model\nP1,a,b\n', 'moved-key-5');
     expect(refused).toMatchObject({ status: 409, body: { code: 'tooNew' } });
   });
 
-  it('that now forbids it says so by line', async () => {
+  it("reports rows that have become invalid by line", async () => {
     await run(PRODUCT, spool('X1'));
     meanwhile({ type: 'spool.retire', id: 'X1' });
     const refused = await bring('spools', 'ID,Remaining\nX1,0.5\n', 'moved-key-3');

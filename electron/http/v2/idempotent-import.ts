@@ -1,4 +1,4 @@
-/** A file brought in: all of it or nothing, and once, however often and wherever it is sent under one key. */
+/** Imports a file atomically and at most once per idempotency key, across all workstations. */
 import { hash } from 'node:crypto';
 import { type FileKind, type FileRow, isSheet, TOLD } from '../../../shared/contract/files.ts';
 import { errorCount, problemErrors } from '../../../shared/contract/imports.ts';
@@ -23,13 +23,14 @@ export type ToBringIn = Readonly<{
   bytes: Uint8Array;
   key: string;
   operator: string | undefined;
-  /** Ends the work before anything is asked of the shop. */
+  /** Aborts the import if it has not been proposed yet. */
   signal: AbortSignal;
 }>;
 
 /**
- * Brings a file in, or tells what it did when it was brought in under this key before.
- * @throws Refused 422 with each error of the file, 503; KeyReused, Unavailable, UnknownOutcome
+ * Imports a file, or returns the earlier result for the same key.
+ * @throws HttpError 422 listing the file's errors, or 503; also key reuse, unavailability and unknown
+ * outcomes
  */
 export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
   const { workstation, kind, bytes, operator, signal } = asked;
@@ -50,23 +51,22 @@ export async function bringIn(asked: ToBringIn): Promise<FilePlan> {
     const plan = await planFile(kind, bytes, workstation.shop, signal);
     if (plan.errors.length > 0) throw withErrors(plan);
     if (plan.commands.length === 0) return plan;
-    // Each of planning's end and proposing goes through all rows at once.
+    // Yield, because the end of planning and the proposal each process all rows synchronously.
     await ownTurn();
     const by = { key: key.of(earlier.length), ...(operator === undefined ? {} : { operator }) };
     try {
       const answer = await workstation.execute({ type: 'batch', commands: plan.commands }, by);
       if (answer.ok) return await doneBy(answer, workstation, { ...plan, ...planned(kind, plan) });
-      // Not even asked of the shop, so that no attempt counts.
+      // This refusal never reaches the Raft log, so it would not count as an attempt.
       if (answer.refusal.code === 'tooNew') throw refusedBy(answer.refusal);
-      // The shop moved on since the file was looked at: once more, from how it is now.
+      // The state changed after planning, so plan again.
     } catch (cause) {
-      // The same file under the same key came another way, and was planned otherwise: its answer is there now.
+      // A concurrent request for the same file and key had a different plan. Its result is now available.
       if (!(cause instanceof KeyReused)) throw cause;
     }
   }
 }
 
-/** What is wrong with a file, as a refusal. */
 function withErrors({ errors }: FilePlan): Refused {
   const detail = `Nothing was imported: ${errorCount(errors.length)}.`;
   const told = problemErrors(errors.slice(0, TOLD));
@@ -75,22 +75,22 @@ function withErrors({ errors }: FilePlan): Refused {
 
 type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: readonly RowBefore[] }>;
 
-/** What a file did, now or when it was brought in before. */
+/** Reconstructs the result of this or an earlier import from the activity log. */
 async function doneBy(
   { filed = [0, 0] }: Extract<Answer, { ok: true }>,
   { shop }: Workstation,
   { tables, rows, ...beside }: Contents,
 ): Promise<FilePlan> {
   const steps = doneSteps(tables, rows, filed, shop.archive.activity);
-  // This turn has applied all of the file.
+  // Yield, because the whole file was applied in this turn.
   await ownTurn();
   return { ...noPlan([]), ...beside, ...(await inSlices(steps)) };
 }
 
-/** Which tables the rows of a file of that kind are of. */
+/** The tables that a kind of file imports into. */
 const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : TABLES);
 
-/** The rows of a plan, without the ids that were only foreseen. */
+/** Returns a plan's rows without the predicted IDs. */
 function planned(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
   const rows = [...creates, ...changes.map((row) => ({ ...row, generated: false })), ...same].map(
     ({ id, generated = false, ...place }: FileRow & { generated?: boolean }): RowBefore =>
@@ -99,12 +99,12 @@ function planned(kind: FileKind, { creates, changes, same }: FilePlan): Contents
   return { tables: tablesOf(kind), rows };
 }
 
-/** The rows of a file as they stand in it, and what else is told of it. Another program's file the planner knows. */
+/** Reads a file's rows and metadata. Formats other than CSV go through the planner. */
 function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
     const { creates, same, warnings, left = 0, leftOut } = yield* fileSteps(kind, bytes, state);
-    // What an export of everything would make now is its next part.
+    // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
       tables,
@@ -129,13 +129,12 @@ function* contentsOf({ kind, bytes }: ToBringIn, state: State): Generator<undefi
 }
 
 /*
- * Under which keys a file is brought in. What is planned from a file depends on the records of the moment, so that the
- * same file sent again is another change, which the shop would refuse under the same key. Therefore a file has keys of
- * its own in the shop's log, made from the client's key and from what is in the file: these tell whether it was
- * brought in already, on whichever workstation, and with which answer.
+ * An import's plan depends on the current state, so a retry could produce a different command, which would be
+ * rejected as key reuse. Each attempt therefore gets its own log key, derived from the client's key and the
+ * file's hash. Any workstation can use these keys to find earlier attempts and their results.
  */
 
-/** How often a file is planned anew because the shop moved on under it. */
+/** Attempts before giving up on concurrent changes. */
 const ATTEMPTS = 3;
 
 class ImportKey {
@@ -147,14 +146,13 @@ class ImportKey {
     this.#file = hash('sha256', `${kind} ${hash('sha256', bytes, 'hex')}`, 'base64url').slice(0, 32);
   }
 
-  /** The key in the log of one attempt, counted from 0. */
+  /** Returns the log key for a zero-based attempt. */
   of(attempt: number): string {
     return `${this.#client}${this.#file} ${attempt}`;
   }
 
   /**
-   * The answers to earlier attempts, in their order.
-   * @throws KeyReused where the client's key was used for another file
+   * Returns the results of earlier attempts, in order. Throws if the client's key was used for another file.
    */
   earlier(workstation: Pick<Workstation, 'answers'>): readonly Answer[] {
     const answers = workstation.answers(this.#client);

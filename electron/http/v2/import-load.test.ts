@@ -1,4 +1,4 @@
-/** Files that are large, many, or given up: none of them holds anybody up. */
+/** Large, concurrent and abandoned imports must not block the workstation. */
 import { request } from 'node:http';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -38,20 +38,20 @@ describe('a file of 100,000 rows', () => {
     ['filament', 'SKU,Material,Colour,Note', /parts of 1000 rows/],
     ['spools', 'Lot,Material,Colour,Total', /more than 20000 rows/],
   ])(
-    'of %s (%s) is refused before much is done about it, and says how to split it',
+    "rejects %s (%s) early and explains how to split the file",
     async (what, header, words) => {
       const tried = vi.spyOn(Rehearsal.prototype, 'try');
       onTestFinished(() => tried.mockRestore());
       const { status, body } = await bring(what, `${header}\n${rows}\n`);
       expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(words)]);
-      // Of all rows it would be as many as there are, or more.
+      // Planning the whole file would take at least one call per row.
       expect(tried.mock.calls.length).toBeLessThan(5_000);
       expect(served.solo.shop.filaments.size).toBe(0);
     },
   );
 });
 
-it('what came out and comes in again with a few changes is brought in, however long it is', async () => {
+it("re-imports a large export with a few changes", async () => {
   await served.solo.execute({ type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' });
   for (let n = 0; n < 10; n += 1)
     await served.solo.execute({
@@ -75,7 +75,7 @@ async function lookedAt({ url }: Served): Promise<number> {
   return status;
 }
 
-it('of a file with many warnings the first are told, and how many there are', async () => {
+it("truncates the warnings but reports their total", async () => {
   const filaments = Array.from({ length: 501 }, (_, id) => ({
     ...{ id, name: `C${id}`, material: 'PLA', diameter: 1.75, comment: 'x'.repeat(600) },
   }));
@@ -86,8 +86,8 @@ it('of a file with many warnings the first are told, and how many there are', as
   expect([counts, warnings.length]).toMatchObject([{ creates: 501, warnings: 501 }, 500]);
 });
 
-describe('many files at once', () => {
-  it('are looked at a few at a time; whoever comes on top is asked to come again', async () => {
+describe("concurrent imports", () => {
+  it("returns 503 over the concurrency limit", async () => {
     const head = { method: 'POST', path: '/api/v2/import/printers?dryRun=true', agent: false } as const;
     const slow = Array.from({ length: MAX_IMPORTS }, () => {
       const headers = { 'content-type': 'text/csv', 'content-length': 1_000 };
@@ -103,12 +103,12 @@ describe('many files at once', () => {
       expect.stringMatching(/Too many imports/),
     ]);
     expect(served.solo.shop.printers.size).toBe(0);
-    // Whoever leaves makes room.
+    // Disconnecting frees the slots.
     for (const sent of slow) sent.destroy();
     await soon(async () => (await bring('printers', CSV)).status).toBe(200);
   });
 
-  it('keep their room for as long as they are held, though their senders have left', async () => {
+  it("holds a slot until processing ends, even if the client disconnects", async () => {
     const barriers: (() => void)[] = [];
     const barrier = vi.spyOn(served.solo, 'barrier');
     barrier.mockImplementation(() => new Promise((pass) => barriers.push(pass)));
@@ -123,14 +123,14 @@ describe('many files at once', () => {
     await soon(() => barriers.length).toBe(MAX_IMPORTS);
     barrier.mockRestore();
     for (const sender of senders) sender.destroy();
-    // Once this is answered, the server has seen those go.
+    // After this round trip the server has seen the disconnects.
     await call(served, 'GET', '/peers');
     expect(await lookedAt(served)).toBe(503);
     for (const pass of barriers) pass();
     await soon(() => lookedAt(served)).toBe(200);
   });
 
-  it('find one room behind all doors of a workstation', async () => {
+  it("shares one limit across servers", async () => {
     const imports = createRoom(1);
     const doors = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);
     onTestFinished(() => Promise.all(doors.map(({ http }) => http.close())).then(() => undefined));
@@ -141,7 +141,7 @@ describe('many files at once', () => {
     expect([await lookedAt(doors[0]), await lookedAt(doors[1])]).toEqual([200, 200]);
   });
 
-  it('find a room that counts each of them once', () => {
+  it("releases each slot only once", () => {
     const room = createRoom(2);
     const [one, two] = [room.enter(), room.enter()];
     expect(room.enter()).toBeNull();
@@ -152,10 +152,10 @@ describe('many files at once', () => {
   });
 });
 
-it('whoever leaves in the middle of a file ends the work on it', async () => {
+it("stops planning when the client disconnects", async () => {
   const tried = vi.spyOn(Rehearsal.prototype, 'try');
   onTestFinished(() => tried.mockRestore());
-  // Edits that say nothing new are planned to the end, however many there are.
+  // No-op edits are planned in full, however many there are.
   await served.solo.execute({ type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' });
   const rows = 'F1,1\n'.repeat(15_000);
   const leaving = new AbortController();
@@ -177,7 +177,7 @@ it('whoever leaves in the middle of a file ends the work on it', async () => {
   expect(served.logged).toEqual([]);
 });
 
-it('whatever is sent as a file is answered, and never with a fault of the workstation', async () => {
+it("never returns 5xx for arbitrary files", async () => {
   const text = fc.oneof(
     fc.uint8Array({ maxLength: 60 }).map((bytes) => Buffer.from(bytes)),
     fc.json().map((json) => Buffer.from(json)),
@@ -205,7 +205,7 @@ it('whatever is sent as a file is answered, and never with a fault of the workst
   expect(served.logged).toEqual([]);
 });
 
-it('work on a file ends with whoever waits for it', async () => {
+it("inSlices stops when its signal is aborted", async () => {
   let steps = 0;
   function* endless(): Generator<undefined, never> {
     for (;;) {
@@ -221,7 +221,7 @@ it('work on a file ends with whoever waits for it', async () => {
   expect(steps).toBe(before);
 });
 
-it('a file that is larger than any may be is refused by its size', async () => {
+it("returns 413 for an oversized file", async () => {
   const { status, body } = await bring('printers', 'x'.repeat(25 * 1024 * 1024));
   expect([status, body.detail]).toEqual([413, 'The file is larger than 24 MB. Split it into smaller files.']);
 });

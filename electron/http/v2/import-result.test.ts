@@ -1,4 +1,4 @@
-/** What a file did, by what the shop filed about it and whatever it filed since. */
+/** Import results are derived from the activity log and unaffected by later entries. */
 import { describe, expect, it } from 'vitest';
 import type { Activity, Archive } from '../../../shared/domain/model.ts';
 import { drain } from '../../../shared/domain/steps.ts';
@@ -13,7 +13,7 @@ const change = (id: string, before: Change['before'], after: Change['after']): C
 const made = (id: string) => change(id, null, { filament: 'F1', totalMg: 1_000 });
 const noted = (id: string, note: string) => change(id, { note: '' }, { note });
 
-/** Each `[action, …what it changed]`. */
+/** Each entry is `[action, ...changes]`. */
 function archive(...filed: readonly (readonly [string, ...Change[]])[]): Archive<Activity> {
   const all = filed.map(([action, ...changes], n): Activity => ({
     ...{ id: String(n + 1), at: n, operator: '', workstation: '', note: '', undoes: null },
@@ -23,8 +23,8 @@ function archive(...filed: readonly (readonly [string, ...Change[]])[]): Archive
   return { length: all.length, has: (id) => get(id) !== undefined, get, at: (position) => all[position] };
 }
 
-describe('a row that names no id', () => {
-  it('gets that of the record that was made of it, whatever became of that since', () => {
+describe("row without an ID", () => {
+  it("gets the ID of the created record, regardless of later edits", () => {
     const filed = archive(
       ['spool.create', made('S-0001')],
       ['spool.edit', noted('S-0001', 'x')],
@@ -35,7 +35,7 @@ describe('a row that names no id', () => {
     });
   });
 
-  it('gets it in a step of its own, in the order of the rows', () => {
+  it("gets IDs in row order, yielding for each row", () => {
     const ids = ['S-0001', 'S-0002', 'S-0003'];
     const rows = ids.map((_, line) => ({ place: { line } }));
     const steps = () => doneSteps(['spools'], rows, [0, 1], archive(['spool.create', ...ids.map(made)]));
@@ -43,7 +43,7 @@ describe('a row that names no id', () => {
     expect(drain(steps()).creates).toEqual(ids.map((id, line) => ({ line, id })));
   });
 
-  it('gets it where products were brought back for the time being', () => {
+  it("gets its ID when a filament was temporarily restored", () => {
     const product = { ...change('F1', { retired: true }, { retired: false }), table: 'filaments' } as const;
     const filed = archive(
       ['filament.restore', product],
@@ -57,24 +57,24 @@ describe('a row that names no id', () => {
     ]);
   });
 
-  it('is left out where nothing was made of it', () => {
+  it("is omitted if no record was created", () => {
     const rows = [{ place: { line: 2 } }, { place: { line: 3 } }];
     const filed = archive(['spool.create', made('S-0001')]);
     expect(doneOf(['spools'], rows, [0, 1], filed).creates).toEqual([{ line: 2, id: 'S-0001' }]);
   });
 });
 
-describe('a row that names its id', () => {
+describe("row with an ID", () => {
   const row = { place: { line: 2 }, id: 'X1' };
 
-  it('was made by the file, though it was edited since', () => {
+  it("is reported as created despite later edits", () => {
     const filed = archive(['spool.create', made('X1')], ['spool.edit', noted('X1', 'by hand')]);
     expect(doneOf(['spools'], [row], [0, 1], filed)).toMatchObject({
       ...{ creates: [{ line: 2, id: 'X1' }], changes: [] },
     });
   });
 
-  it('was changed by the file, though it was edited since', () => {
+  it("is reported as changed despite later edits", () => {
     const filed = archive(
       ['spool.create', made('X1')],
       ['spool.edit', noted('X1', 'a')],

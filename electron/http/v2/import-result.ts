@@ -1,9 +1,9 @@
-/** What bringing in a file really did: told from what the shop filed about it, not from what was planned. */
+/** Derives an import's actual result from the activity log rather than from its plan. */
 import type { FilePlace, FileRow } from '../../../shared/contract/files.ts';
 import type { Activity, Archive } from '../../../shared/domain/model.ts';
 import type { Id } from '../../../shared/domain/text.ts';
 
-/** A row as it stands in a file: without an id where it names none. */
+/** A row of the file. `id` is absent if the row has none. */
 export type RowBefore = Readonly<{ place: FilePlace; id?: Id }>;
 export type Done = Readonly<{
   creates: readonly FileRow[];
@@ -12,10 +12,10 @@ export type Done = Readonly<{
 }>;
 
 /**
- * In steps, one for each activity, which is unpacked and read, and one for each row.
- * @param tables that its rows are of
- * @param rows in the order in which they are brought in
- * @param filed where in `activity` what was done about them begins, and ends
+ * Yields after each activity entry and each row.
+ * @param tables the tables the file imports into
+ * @param rows in import order
+ * @param range start and end of the import's entries in `activity`
  */
 export function* doneSteps(
   tables: readonly string[],
@@ -27,7 +27,7 @@ export function* doneSteps(
   const changed = new Set<Id>();
   for (let at = begin; at < end; at++) {
     for (const { table, id, before } of activity.at(at)?.changes ?? []) {
-      // A filament that a spool brought along is no record of the file.
+      // A filament created implicitly for a spool is not one of the file's rows.
       if (tables.includes(table)) (before === null ? made : changed).add(id);
     }
     yield;
@@ -38,7 +38,7 @@ export function* doneSteps(
   for (const { place, id: own } of rows) {
     yield;
     const id = own ?? generated.next().value;
-    // Nothing was made of a row that was left out.
+    // A skipped row created nothing.
     if (id === undefined) continue;
     done[made.has(id) ? 'creates' : changed.has(id) ? 'changes' : 'same'].push({ ...place, id });
   }

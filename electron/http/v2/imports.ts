@@ -1,6 +1,5 @@
 /**
- * `POST /api/v2/import/:what`: a file of records, all of it or nothing. With `dryRun=true` it says what would be made,
- * changed and wrong, and changes nothing; so do errors.
+ * `POST /api/v2/import/:what` imports a file atomically. A dry run, or a file with errors, changes nothing.
  */
 import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -50,7 +49,7 @@ type ImportRoute = {
   Body: Buffer;
 };
 
-/** As the contract has it, of lists that nobody may change any more. */
+/** The contract's response type, with readonly lists. */
 type Told = Pick<ImportAnswer, 'kind' | 'applied'> & ReturnType<typeof toldOf>;
 
 const full = () =>
@@ -59,8 +58,8 @@ const full = () =>
   });
 
 /**
- * Puts it on `app`, with a door of its own: a file is longer than any other body, and not always JSON.
- * @param room that it shares with the workstation's other doors
+ * Uses a separate scope, because files exceed the normal body limit and are not always JSON.
+ * @param limit shared with the workstation's other servers
  */
 export function registerImports(app: FastifyInstance, workstation: Workstation, room: Room): void {
   void app.register((child, _options, done) => {
@@ -71,7 +70,8 @@ export function registerImports(app: FastifyInstance, workstation: Workstation, 
       (_request, body, taken) => taken(null, body),
     );
     const work = new WeakMap<FastifyRequest, Promise<Told>>();
-    // From before the file is taken in until it is let go, which may be after its sender has left: it is most of an import's memory.
+    // The file dominates memory use, so hold the slot from before the upload until processing ends, even if
+    // the client disconnects.
     child.addHook('onRequest', (request, reply, next) => {
       const leave = room.enter();
       if (leave !== null) whenOver(reply.raw, () => void Promise.allSettled([work.get(request)]).then(leave));
@@ -116,7 +116,7 @@ async function answer(
   return { kind, applied: false, ...toldOf(plan) };
 }
 
-/** @throws Refused 422 where that is nothing, or could be several things */
+/** @throws HttpError 422 if the kind is unknown or ambiguous */
 async function recognised(bytes: Uint8Array, signal: AbortSignal): Promise<FileKind> {
   const known = await inSlices(kindSteps(bytes), signal);
   if (known.kind === null) throw new Refused(422, known.message, {}, 'importKind');
@@ -125,7 +125,7 @@ async function recognised(bytes: Uint8Array, signal: AbortSignal): Promise<FileK
   throw new Refused(422, `Could not detect the kind of file. Specify one of: ${kinds}.`, {}, 'importKind');
 }
 
-/** What Fastify refuses by itself, in the words of this door. */
+/** Gives Fastify's body errors messages that suit file uploads. */
 function inWords(error: unknown): unknown {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const megabytes = MAX_UPLOAD_BYTES / 1024 / 1024;

@@ -1,4 +1,4 @@
-/** `/api/v2` over the LAN: the same for a device with a token, nothing without, and no door to who belongs here. */
+/** `/api/v2` over the LAN requires a token and excludes the membership and device routes. */
 import { request } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
 import { callLan, serveLan, trusting } from '../../testing/lan.ts';
@@ -14,7 +14,7 @@ async function serve() {
   return { ...served, bearer: { authorization: `Bearer ${token}` } };
 }
 
-it('a program with a token reads and writes as on loopback', async () => {
+it("allows reads and writes with a bearer token", async () => {
   const served = await serve();
   const headers = { ...served.bearer, ...WRITE, operator: 'Ada' };
   const made = await callLan(served, 'POST', '/api/v2/printers', headers, PRINTER);
@@ -28,7 +28,7 @@ it('a program with a token reads and writes as on loopback', async () => {
     expect((await callLan(served, 'GET', `/api/v2${path}`, served.bearer)).status, path).toBe(200);
 });
 
-it('a browser writes with its cookie, from its own page alone', async () => {
+it("allows cookie-authenticated writes only from the same origin", async () => {
   const served = await serve();
   const cookie = `__Host-printraft-${served.port}=${served.bearer.authorization.slice(7)}`;
   const origin = `https://${served.own}`;
@@ -39,7 +39,7 @@ it('a browser writes with its cookie, from its own page alone', async () => {
   expect((await ask({ cookie, origin })).status).toBe(201);
 });
 
-it('without a token nothing is told and nothing is done', async () => {
+it("returns 401 without a token and changes nothing", async () => {
   const served = await serve();
   for (const path of ['/printers', '/jobs/J1', '/activity', '/events', '/openapi.json'])
     expect((await callLan(served, 'GET', `/api/v2${path}`)).status, path).toBe(401);
@@ -48,14 +48,14 @@ it('without a token nothing is told and nothing is done', async () => {
   expect(served.solo.shop.printers.size).toBe(0);
 });
 
-it('membership and devices are not there, even with a token', async () => {
+it("returns 404 for membership and devices, even with a token", async () => {
   const served = await serve();
   for (const path of ['/api/v2/membership', '/api/v2/devices', '/api/v2/devices/Tablet'])
     for (const method of ['GET', 'POST', 'DELETE'])
       expect((await callLan(served, method, path, served.bearer)).status, path).toBe(404);
 });
 
-it('events come with a token, and end with the device', async () => {
+it("streams events until the device is removed", async () => {
   const served = await serve();
   let told = '';
   const ended = new Promise<void>((resolve) => {

@@ -47,8 +47,8 @@ async function expectProblem(
   expect(problem.code).toBe(code);
 }
 
-describe('who belongs to the shop', () => {
-  it('is told as health tells it, and nothing beside', async () => {
+describe("GET", () => {
+  it("returns only the membership fields of the health report", async () => {
     pretendShop(served.solo, { requests: [request] });
     const { status, json, cache } = await ask('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
@@ -68,15 +68,15 @@ describe('who belongs to the shop', () => {
     });
   });
 
-  it('is told without a shop too, with what can be done', async () => {
+  it("returns the onboarding state if there is no shop", async () => {
     pretendLobby(served.solo, { name: 'Laser-PC' });
     const answer = MembershipAnswer.parse((await ask('GET')).json);
     expect(answer).toMatchObject({ mode: 'noShop', membership: null, lobby: { name: 'Laser-PC' } });
   });
 });
 
-describe('an action', () => {
-  it('is carried out as it was checked, and answered', async () => {
+describe("POST", () => {
+  it("runs the validated action and returns its result", async () => {
     pretendShop(served.solo, { requests: [request] });
     expect(await ask('POST', { action: 'approve', id: ' r-1 ' })).toMatchObject({
       status: 200,
@@ -87,7 +87,7 @@ describe('an action', () => {
     expect(served.solo.health().membership?.requests).toEqual([]);
   });
 
-  it('gives an invitation that no cache keeps', async () => {
+  it("returns an invitation with caching disabled", async () => {
     pretendShop(served.solo);
     const invite = { action: 'invite', label: 'Hall', kind: 'invitation', uses: 3, hours: 24 };
     const { json, cache } = await ask('POST', invite);
@@ -95,7 +95,7 @@ describe('an action', () => {
     expect(Managed.parse(json)).toMatchObject({ ok: true, invitation: { id: 'i-1' } });
   });
 
-  it('that a rule forbids is a problem with its code and its sentence', async () => {
+  it("returns a refusal as problem details with its code and message", async () => {
     pretendShop(served.solo);
     await expectProblem(
       ask('POST', { action: 'decline', id: 'r-9' }),
@@ -107,34 +107,34 @@ describe('an action', () => {
 
   it.each([
     ['nothing', undefined, /./],
-    ['no object', [], /^Body/],
-    ['no such action', { action: 'format' }, /^Body: action/],
+    ['a non-object body', [], /^Body/],
+    ['an unknown action', { action: 'format' }, /^Body: action/],
     ['no id', { action: 'remove' }, /id: is missing/],
     ['a name of 10,000 characters', { action: 'rename', id: 'a', name: 'x'.repeat(10_000) }, /at most 80/],
-    ['a name that turns its neighbours round', { action: 'rename', id: 'a', name: 'a\u202eb' }, /control/],
+    ['a name with a bidi override', { action: 'rename', id: 'a', name: 'a\u202eb' }, /control/],
     [
-      'an invitation for somebody of two lines',
+      'a multi-line invitation label',
       { action: 'invite', label: 'a\nb', kind: 'invitation', uses: 1, hours: 1 },
       /label: must not contain control/,
     ],
     [
-      'a port that is none',
+      'an invalid port',
       { action: 'joinAt', name: 'a', address: { host: 'h', port: 70_000 } },
       /address\.port/,
     ],
-  ])('of the wrong shape is not asked for: %s', async (_what, body, detail) => {
+  ])("returns 400 without running the action for %s", async (_what, body, detail) => {
     await expectProblem(ask('POST', body), 400, detail);
     expect(served.solo.managed).toEqual([]);
   });
 
-  it('that cannot be carried out now is a 503, one of which nobody knows a 504', async () => {
+  it("returns 503 if unavailable and 504 if the outcome is unknown", async () => {
     served.solo.answerManage(() => Promise.reject(new Unavailable('Read-only.')));
     await expectProblem(ask('POST', { action: 'leave' }), 503, /^Read-only\.$/);
     served.solo.answerManage(() => Promise.reject(new UnknownOutcome('The leader went away.')));
     await expectProblem(ask('POST', { action: 'leave' }), 504, /went away/);
   });
 
-  it('of a web page of somebody else, or by a method that is not known, is refused', async () => {
+  it("rejects cross-origin requests and unsupported methods", async () => {
     const headers = {
       host: `127.0.0.1:${served.port}`,
       origin: 'http://evil.example',

@@ -1,6 +1,6 @@
 /**
- * `/api/v2/membership`: who belongs to the shop, and changing it. For this machine alone, as `/api/v2/devices`: a
- * program elsewhere needs none of it.
+ * `/api/v2/membership` reads and changes the shop's membership. Like `/api/v2/devices`, it is served on
+ * loopback only.
  */
 import { Action, type Managed } from '../../../shared/contract/membership.ts';
 import { type MembershipAnswer, membershipAnswer } from '../../../shared/contract/membership-rest.ts';
@@ -11,7 +11,7 @@ import { Refused } from '../errors.ts';
 
 const PATH = '/api/v2/membership';
 
-/** Puts both calls on `app`: `GET` tells what health tells now, `POST` carries out one action. */
+/** `GET` returns the current membership; `POST` runs one action. */
 export function registerMembership(app: ZodApp, workstation: Workstation): void {
   app.get(PATH, (_request, reply): MembershipAnswer => {
     reply.header('cache-control', 'no-store');
@@ -22,7 +22,7 @@ export function registerMembership(app: ZodApp, workstation: Workstation): void 
   app.post(PATH, { schema }, async (request, reply): Promise<Managed> => {
     const managed = await workstation.manage(request.body, request.headers.operator);
     if (!managed.ok) throw new Refused(409, managed.sentence, {}, managed.code);
-    // An invitation is told once and kept nowhere.
+    // The response may contain an invitation, which must not be cached.
     reply.header('cache-control', 'no-store');
     return managed;
   });

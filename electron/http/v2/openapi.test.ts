@@ -1,4 +1,4 @@
-/** The description of `/api/v2`, and that it is true: every example is carried out. */
+/** Checks the `/api/v2` OpenAPI document and runs all of its examples. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { RECORDS } from '../../../shared/contract/v2.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
@@ -27,7 +27,7 @@ beforeEach(async () => {
 
 const braced = (path: string) => path.replace(/:(\w+)/g, '{$1}');
 
-/** The examples in the order of their names, as somebody would read them out of the document. */
+/** Extracts the examples from the document, sorted by name. */
 function examplesOf({ paths }: Document) {
   const found = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, { parameters, requestBody, responses }]) =>
@@ -55,10 +55,10 @@ function answerOf(responses: Operation['responses'], name: string): [number, str
   for (const [status, { content }] of Object.entries(responses))
     for (const [type, { examples }] of Object.entries(content))
       if (examples?.[name]) return [Number(status), type, examples[name].value];
-  throw new Error(`${name} has no answer`);
+  throw new Error(`${name} has no example response`);
 }
 
-/** Without the time of day, which is not that of the story. */
+/** Masks timestamps, which differ from those in the examples. */
 const timeless = (value: unknown): unknown =>
   JSON.parse(
     JSON.stringify(value, (name, inner: unknown) =>
@@ -66,8 +66,8 @@ const timeless = (value: unknown): unknown =>
     ),
   );
 
-describe('the description', () => {
-  it('names every list, every record, every command, the events and itself by the same tables', () => {
+describe("OpenAPI document", () => {
+  it("covers every collection, every command and the event stream", () => {
     expect(document.openapi).toBe('3.1.0');
     for (const kind of Object.keys(RECORDS)) {
       expect(document.paths[`/api/v2/${kind}`]).toHaveProperty('get');
@@ -84,7 +84,7 @@ describe('the description', () => {
     expect(document.paths['/api/v2/events']).toHaveProperty('get.responses.200.content.text/event-stream');
   });
 
-  it('tells each record once, among the components, and refers to nothing else', () => {
+  it("defines each record once under components and has no other references", () => {
     expect(Object.keys(document.components.schemas).sort()).toEqual([
       'Activity',
       'Filament',
@@ -104,7 +104,7 @@ describe('the description', () => {
       expect(Object.keys(document.components.schemas)).toContain(name.replace('#/components/schemas/', ''));
   });
 
-  it('leaves membership and devices out, and the one of /api/v1 as it was', async () => {
+  it("omits membership and devices and does not affect the /api/v1 document", async () => {
     expect(Object.keys(document.paths).join()).not.toMatch(/membership|devices/);
     const frozen = (await call(served, 'GET', '/api/v1/openapi.json')).body as Document;
     expect(Object.keys(frozen)).toEqual(['openapi', 'info', 'paths']);
@@ -112,8 +112,8 @@ describe('the description', () => {
   });
 });
 
-describe('the examples', () => {
-  it('are there for each write', () => {
+describe("examples", () => {
+  it("cover every write route", () => {
     const shown = new Set(
       Object.entries(document.paths).flatMap(([path, operations]) =>
         Object.entries(operations)
@@ -129,7 +129,7 @@ describe('the examples', () => {
     expect(examplesOf(document).filter(({ method }) => method === 'GET')).toHaveLength(2);
   });
 
-  it('carried out in their order are answered as shown', async () => {
+  it("produce the documented responses when run in order", async () => {
     const examples = examplesOf(document);
     expect(examples.length).toBeGreaterThan(Object.keys(Commands).length);
     for (const { name, method, at, body, status, type, answer } of examples) {
@@ -140,7 +140,7 @@ describe('the examples', () => {
     expect(new Set(examples.map(({ status }) => status))).toEqual(new Set([200, 201, 404, 409, 422]));
   });
 
-  it('leave records behind that are told as their schemas say, to the last field', async () => {
+  it("create records that match their schemas exactly", async () => {
     for (const { method, at, body } of examplesOf(document)) await write(served, method, at, body);
     for (const [kind, schema] of Object.entries(RECORDS)) {
       const { items } = (await call(served, 'GET', `/api/v2/${kind}`)).body as { items: unknown[] };

@@ -1,4 +1,4 @@
-/** The queue as `/api/v2` tells it. Where a job fits, and why not, is the domain's: `suggest.test.ts`. */
+/** `GET /api/v2/queue`. The rules for matching jobs to printers are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { call, serveSolo, type Served } from '../../testing/http.ts';
@@ -29,8 +29,8 @@ const SHOP: readonly CommandInput[] = [
   { type: 'job.create', id: 'J1', file: 'a', weightMg: 1, material: 'PLA' },
 ];
 
-describe('a job in the queue', () => {
-  it('names the printers that it fits, and from which spool', async () => {
+describe("GET /api/v2/queue", () => {
+  it("lists suitable printers and spools for each job", async () => {
     await execute(...SHOP);
     const { items, index } = await queue();
     expect(items).toEqual([
@@ -44,14 +44,14 @@ describe('a job in the queue', () => {
     expect(index).toBe(served.solo.appliedIndex);
   });
 
-  it('says why it waits, as codes and in words', async () => {
+  it("explains why a job is waiting with codes and messages", async () => {
     await execute(...SHOP, { type: 'printer.maintain', id: 'P1', on: true });
     const { items } = await queue();
     expect(items).toMatchObject([{ waits: [{ code: 'maintenance', words: 'in maintenance' }] }]);
     expect(WaitingJob.parse(items[0])).toEqual(items[0]);
   });
 
-  it('comes in the order of the queue, page by page', async () => {
+  it("paginates in queue order", async () => {
     await execute(...SHOP);
     for (const id of ['J2', 'J3', 'J4'])
       await execute({ type: 'job.create', id, file: 'a', weightMg: 1, material: 'PLA' });
@@ -62,7 +62,7 @@ describe('a job in the queue', () => {
     expect(second.next).toBeNull();
   });
 
-  it('is not told without a majority, and by no word that is no cursor', async () => {
+  it("returns 400 for an invalid query and 503 without a quorum", async () => {
     expect((await call(served, 'GET', '/api/v2/queue?cursor=x')).status).toBe(400);
     expect((await call(served, 'GET', '/api/v2/queue?status=Queued')).status).toBe(400);
     served.solo.setMode('readingOnly');
@@ -71,7 +71,7 @@ describe('a job in the queue', () => {
   });
 });
 
-it('a page is of one moment, whatever changes while it is made', async () => {
+it("builds a consistent page despite concurrent changes", async () => {
   const day = new Workday();
   for (let n = 0; n < 200; n += 1) day.add(`J${n}`, 0);
   const before = await readQueue(day.tables, 1, { limit: 500 });

@@ -1,4 +1,4 @@
-/** `GET /api/v2/queue`: for each job of which copies wait, where it would fit, and what is in the way. */
+/** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
 import { misfitWords } from '../../../shared/contract/words.ts';
 import { ENGLISH } from '../../../shared/words/words.ts';
@@ -46,7 +46,10 @@ function tellWaiting({ job, held, places, reasons }: Waiting): z.input<typeof Wa
 
 type Asked = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
 
-/** One page as JSON. What is told is of one moment, however many turns it takes. @throws Refused 400 for a bad cursor */
+/**
+ * Returns one page as JSON, consistent even if building it takes several turns.
+ * @throws HttpError 400 for an invalid cursor
+ */
 export const readQueue = (shop: Shop, index: number, asked: Asked): Promise<string> =>
   inSlices(queueSteps(shop, index, asked));
 
@@ -57,7 +60,7 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: Asked): Gener
   const jobs = new Map([...shop.jobs].filter(([, job]) => order.holds(job)));
   const page = new Page(limit ?? USUAL);
   let mark: unknown;
-  // Everything is looked up when the first is asked for; from then on it stays as it was.
+  // The iterator captures its state on the first step, so later changes do not affect it.
   for (const waiting of waitingJobs(shop)) {
     yield;
     const job = jobs.get(waiting.job);

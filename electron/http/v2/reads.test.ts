@@ -1,4 +1,4 @@
-/** What `/api/v2` tells: lists, filters and single records, over HTTP. */
+/** `/api/v2` lists, filters and lookups over HTTP. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { call, serveSolo, type Served } from '../../testing/http.ts';
@@ -50,13 +50,13 @@ async function shop(): Promise<void> {
   );
 }
 
-describe('a list', () => {
-  it('is empty before the first record, and says at which index', async () => {
+describe("lists", () => {
+  it("returns an empty page with the index if there are no records", async () => {
     for (const kind of ['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])
       expect(await get(`/${kind}`)).toMatchObject({ status: 200, body: { items: [], next: null, index: 0 } });
   });
 
-  it('tells records exactly as they are kept', async () => {
+  it("returns records as stored", async () => {
     await shop();
     const { items, index } = await page('/spools');
     expect(items).toEqual([...served.solo.shop.spools.values()]);
@@ -64,7 +64,7 @@ describe('a list', () => {
     expect((await get('/spools')).headers.get('cache-control')).toBe('no-store');
   });
 
-  it('has the queue first, then what is over, newest first', async () => {
+  it("lists open records first, then finished ones newest first", async () => {
     await shop();
     await execute(
       { type: 'job.cancel', id: 'J1' },
@@ -113,7 +113,7 @@ describe('a list', () => {
     expect(await idsOf(path)).toEqual(ids);
   });
 
-  it('is told in pages as large as one likes', async () => {
+  it("honours the page size", async () => {
     await shop();
     const first = await page('/activity?limit=10');
     expect(first.items).toHaveLength(10);
@@ -134,27 +134,27 @@ describe('a list', () => {
     'status=done',
     'held=1',
     'consistency=maybe',
-  ])('?%s is refused, and what is wrong is told', async (query) => {
+  ])("returns 400 with field errors for ?%s", async (query) => {
     const path = query.split('=', 1)[0] === 'statu' ? '' : query.split('=', 1)[0];
     expect(await get(`/jobs?${query}`)).toMatchObject(
       problem(400, { detail: expect.stringMatching(/^Query: /) as string, errors: [{ path }] }),
     );
   });
 
-  it.each(['since=yesterday', 'until=2026-05-01', 'since=-1'])('?%s is no time', async (query) => {
+  it.each(['since=yesterday', 'until=2026-05-01', 'since=-1'])("rejects the invalid timestamp in ?%s", async (query) => {
     const path = query.split('=', 1)[0];
     expect(await get(`/activity?${query}`)).toMatchObject(problem(400, { errors: [{ path }] }));
   });
 });
 
-describe('one record', () => {
-  it('is told under its id, whatever that is', async () => {
+describe("lookup by ID", () => {
+  it("accepts any percent-encoded ID", async () => {
     await execute({ ...black, id: 'a/b ü?%2F' });
     const { status, body } = await get(`/filaments/${encodeURIComponent('a/b ü?%2F')}`);
     expect([status, body]).toEqual([200, served.solo.shop.filaments.get('a/b ü?%2F')]);
   });
 
-  it('is told when it is archived, and listed once', async () => {
+  it("finds an archived record and lists it once", async () => {
     for (let n = 0; n < 205; n += 1)
       await execute(
         { type: 'printer.create', id: `P${n}`, maker: 'a', model: 'b' },
@@ -184,7 +184,7 @@ describe('one record', () => {
   });
 
   it.each(['filaments', 'spools', 'printers', 'jobs', 'prints', 'activity'])(
-    'of the %s that is not there is 404 with what was looked for',
+    "returns 404 with the ID for unknown %s",
     async (kind) => {
       const answer = await get(`/${kind}/X9`);
       expect(answer).toMatchObject(problem(404, { code: 'notFound', params: { id: 'X9' } }));
@@ -192,13 +192,13 @@ describe('one record', () => {
     },
   );
 
-  it.each(['%00', '%20', '__proto__', 'x'.repeat(65)])('under %s there can be none', async (id) => {
+  it.each(['%00', '%20', '__proto__', 'x'.repeat(65)])("returns 400 for the invalid ID %s", async (id) => {
     expect(await get(`/jobs/${id}`)).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 });
 
-describe('without a majority', () => {
-  it('reading is 503 with when to come again; local reading goes on', async () => {
+describe("without a quorum", () => {
+  it("returns 503 with Retry-After, except for local reads", async () => {
     await shop();
     served.solo.setMode('readingOnly');
     for (const path of ['/jobs', '/jobs/J1', '/activity']) {
@@ -213,8 +213,8 @@ describe('without a majority', () => {
   });
 });
 
-describe('a method that is not known', () => {
-  it('is 405 with those that are', async () => {
+describe("unsupported methods", () => {
+  it("returns 405 with Allow", async () => {
     const wrong = await call(served, 'DELETE', '/api/v2/jobs/J1');
     expect(wrong).toMatchObject(problem(405, {}));
     expect(wrong.headers.get('allow')).toBe('GET, HEAD, PATCH');
@@ -222,13 +222,13 @@ describe('a method that is not known', () => {
     expect((await get('/nothing')).status).toBe(404);
   });
 
-  it('also where files come in', async () => {
+  it("returns 405 for the import route too", async () => {
     const wrong = await get('/import/filament');
     expect(wrong).toMatchObject(problem(405, {}));
     expect(wrong.headers.get('allow')).toBe('POST');
   });
 
-  it('while membership stays as it was', async () => {
+  it("does not affect the membership route", async () => {
     expect((await get('/membership')).body).toMatchObject({ shop: 'Sample shop' });
   });
 });

@@ -1,4 +1,4 @@
-/** `GET /api/v2/stock`: what there is of each filament, what of it is promised, and what is to be bought. */
+/** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '../../../shared/domain/model.ts';
 import { type FilamentStock, isToBuy, stockOf } from '../../../shared/domain/stock.ts';
@@ -45,7 +45,10 @@ const told = ({ filament, ...amounts }: FilamentStock): z.input<typeof Stock> =>
   return { filament: id, maker, material, colour, ...amounts, reorderBelowMg };
 };
 
-/** One page as JSON. @param index what `shop` is at @throws Refused 400 for a bad cursor */
+/**
+ * Returns one page as JSON.
+ * @param index the applied index of `shop`\n@throws HttpError 400 for an invalid cursor
+ */
 export function tellStock(shop: Shop, index: number, query: Asked): string {
   const page = new Page(query.limit ?? USUAL);
   const follows = following(query.cursor);

@@ -1,4 +1,4 @@
-/** Files in and out over REST: all of one or nothing, told before it is done. */
+/** Import and export over REST, including atomicity and dry runs. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { recordsOf, type Served, serveSolo } from '../../testing/http.ts';
 
@@ -21,8 +21,8 @@ const fetched = async (path: string) => (await fetch(`${served.url}/api/v2/${pat
 
 const PRINTERS = 'ID;Maker;Model;Nozzles (mm)\nP1;Prusa;MK4S;0,4\nP2;Voron;2.4;0,4; 0,6\n';
 
-describe('a table', () => {
-  it('is brought in as a whole, in the name of whoever does it, and comes out as it is', async () => {
+describe("CSV import", () => {
+  it("previews, imports, records the operator and round-trips through export", async () => {
     const dry = await bring('printers', PRINTERS.replace('0,4; 0,6', '"0,4; 0,6"'), '?dryRun=true');
     expect(dry).toMatchObject({ status: 200, body: { applied: false, counts: { creates: 2, errors: 0 } } });
     expect(served.solo.shop.printers.size).toBe(0);
@@ -41,7 +41,7 @@ describe('a table', () => {
     });
   });
 
-  it('with one row that is wrong brings nothing in, and says the line, the column and why', async () => {
+  it("imports nothing if one row is invalid and reports its line", async () => {
     const before = recordsOf(served);
     const refused = await bring('filament', 'ID,Material,Colour,Hex\nF1,PLA,Red,#ff0000\nF2,PLA,Blue,#GGG\n');
     expect(refused).toMatchObject({ status: 422, body: { code: 'importErrors' } });
@@ -49,7 +49,7 @@ describe('a table', () => {
     expect(recordsOf(served)).toBe(before);
   });
 
-  it('of more rows than can be taken at once is refused whole, without holding anybody up', async () => {
+  it("rejects a file with too many rows", async () => {
     const rows = Array.from({ length: 1_001 }, (_, n) => `P${n},Prusa,MK4S`).join('\n');
     const refused = await bring('printers', `ID,Maker,Model\n${rows}\n`);
     expect(refused.status).toBe(422);
@@ -59,7 +59,7 @@ describe('a table', () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it('is asked for by its name, as a file, with a key', async () => {
+  it("requires a known table, a supported media type and an idempotency key", async () => {
     expect((await bring('gadgets', PRINTERS)).status).toBe(400);
     expect((await bring('printers', '{}', '', 'text/plain')).status).toBe(415);
     const response = await fetch(`${served.url}/api/v2/import/printers`, {
@@ -72,8 +72,8 @@ describe('a table', () => {
   });
 });
 
-describe("another program's file", () => {
-  it('of Spoolman comes in once', async () => {
+describe("third-party formats", () => {
+  it("imports a Spoolman file without duplicating it on re-import", async () => {
     const spool = { id: 7, remaining_weight: 800, initial_weight: 1000, used_weight: 200 };
     const filament = { id: 3, name: 'Orange', material: 'PETG', density: 1.27, diameter: 1.75, weight: 1000 };
     const file = JSON.stringify([
@@ -87,7 +87,7 @@ describe("another program's file", () => {
     expect((await bring('spoolman', '{', '', 'application/json')).status).toBe(422);
   });
 
-  it('of the original system comes in with its jobs', async () => {
+  it("imports a file from the original system", async () => {
     const file = JSON.stringify({
       printers: [{ id: 'P1', company: 'Prusa', model: 'MK4' }],
       filaments: [
@@ -103,7 +103,7 @@ describe("another program's file", () => {
   });
 });
 
-it('everything comes out as one JSON', async () => {
+it("exports all data as one JSON file", async () => {
   await bring('printers', 'ID,Maker,Model\nP1,Prusa,MK4S\n');
   expect(JSON.parse(await fetched('export'))).toMatchObject({
     format: 'printraft-export',

@@ -1,4 +1,7 @@
-/** Writing through `/api/v2`: keys, operators, answers and refusals. What each call does: `openapi.test.ts`. */
+/**
+ * Keys, operators, responses and refusals of `/api/v2` writes. `openapi.test.ts` covers the individual
+ * routes.
+ */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { call, forge, recordsOf, serveSolo, type Served, write } from '../../testing/http.ts';
 import { UnknownOutcome } from '../../workstation-interface.ts';
@@ -16,8 +19,8 @@ const post = (path: string, body?: unknown, headers?: Record<string, string>) =>
 const problem = (status: number, more: object) => ({ status, body: { status, ...more } });
 const text = (pattern: RegExp) => expect.stringMatching(pattern) as string;
 
-describe('what was made', () => {
-  it('is told as it is, and where', async () => {
+describe("create", () => {
+  it("returns the record and its Location", async () => {
     const { status, body, headers } = await post('/printers', { ...PRINTER, id: 'a/ü' });
     expect(status).toBe(201);
     expect(body).toEqual({ id: 'a/ü', entity: served.solo.shop.printers.get('a/ü') });
@@ -25,7 +28,7 @@ describe('what was made', () => {
     expect((await call(served, 'GET', headers.get('location') ?? '')).status).toBe(200);
   });
 
-  it('gets an id where none is given, or several', async () => {
+  it("generates IDs if none are given", async () => {
     expect((await post('/printers', { maker: 'a', model: 'b' })).body).toMatchObject({ id: 'PR-0001' });
     const spools = {
       filament: { product: { material: 'pla', colour: 'Red' } },
@@ -39,7 +42,7 @@ describe('what was made', () => {
     });
   });
 
-  it('through /commands is the same', async () => {
+  it("responds the same way through /commands", async () => {
     const made = await post('/commands', { type: 'printer.create', ...PRINTER });
     expect(made).toMatchObject({ status: 201, body: { id: 'P1', entity: PRINTER } });
     expect(made.headers.get('location')).toBe('/api/v2/printers/P1');
@@ -49,15 +52,15 @@ describe('what was made', () => {
   });
 });
 
-describe('the id in a path', () => {
+describe("path ID", () => {
   beforeEach(() => post('/printers', PRINTER));
 
-  it('says which record is meant, whatever the body says', async () => {
+  it("takes precedence over the body", async () => {
     const edited = await write(served, 'PATCH', '/printers/P1', { id: 'P2', note: 'x', printer: 'y' });
     expect(edited).toMatchObject({ status: 200, body: { id: 'P1', entity: { id: 'P1', note: 'x' } } });
   });
 
-  it('is that of the job to be repeated, and the body may name the new one', async () => {
+  it("names the job to repeat, while the body names the copy", async () => {
     await post('/spools', {
       id: 'S1',
       filament: { product: { material: 'PLA', colour: 'x' } },
@@ -68,7 +71,7 @@ describe('the id in a path', () => {
     expect(await post('/jobs/J1/repeat', { id: 'J9' })).toMatchObject({ status: 201, body: { id: 'J9' } });
   });
 
-  it('needs no body where there is nothing to be said', async () => {
+  it("needs no body if the command has no other fields", async () => {
     expect(await post('/printers/P1/retire')).toMatchObject({
       status: 200,
       body: { entity: { retired: true } },
@@ -77,7 +80,7 @@ describe('the id in a path', () => {
   });
 });
 
-describe('a key', () => {
+describe("Idempotency-Key", () => {
   it('is required on every write', async () => {
     for (const [method, path, body] of [
       ['POST', '/printers', PRINTER],
@@ -92,7 +95,7 @@ describe('a key', () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it('that comes again gets the first answer', async () => {
+  it("replays the first response on retry", async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     const first = await post('/printers', { maker: 'a', model: 'b' }, headers);
     const again = await post('/printers', { model: 'b', maker: 'a', unknown: 1 }, headers);
@@ -105,7 +108,7 @@ describe('a key', () => {
     expect(await post('/printers/P9/clear', {}, refused)).toMatchObject(problem(404, { code: 'notFound' }));
   });
 
-  it('of another command is refused', async () => {
+  it("cannot be reused for another command", async () => {
     const headers = { 'idempotency-key': 'the-same-one' };
     await post('/printers', PRINTER, headers);
     expect(await post('/printers', { ...PRINTER, id: 'P2' }, headers)).toMatchObject(
@@ -114,7 +117,7 @@ describe('a key', () => {
     expect(served.solo.shop.printers.size).toBe(1);
   });
 
-  it.each(['', 'x'.repeat(7), 'x'.repeat(65), 'a\tb-and-more', 'über-alles'])('%j is none', async (key) => {
+  it.each(['', 'x'.repeat(7), 'x'.repeat(65), 'a\tb-and-more', 'über-alles'])("rejects %j", async (key) => {
     expect(await post('/printers', PRINTER, { 'idempotency-key': key })).toMatchObject(
       problem(400, { errors: [{ path: 'Idempotency-Key', message: text(/8 to 64/) }] }),
     );
@@ -122,7 +125,7 @@ describe('a key', () => {
   });
 });
 
-describe('an operator', () => {
+describe("Operator header", () => {
   const told = () => served.solo.shop.archive.activity.at(0)?.operator;
 
   it.each([
@@ -131,13 +134,13 @@ describe('an operator', () => {
     ['%20Ada%20', 'Ada'],
     [encodeURIComponent('漢'.repeat(80)), '漢'.repeat(80)],
     ['', ''],
-  ])('%j is who did it', async (header, name) => {
+  ])("records %j in the activity log", async (header, name) => {
     expect((await post('/printers', PRINTER, { operator: header })).status).toBe(201);
     expect(told()).toBe(name);
   });
 
   it.each(['%', '%zz', '%ff', '%C3', '%00', 'a%0Ab', '%E2%80%AEevil', 'x'.repeat(81)])(
-    '%j is nobody',
+    "rejects %j",
     async (header) => {
       expect(await post('/printers', PRINTER, { operator: header })).toMatchObject(
         problem(400, { errors: [{ path: 'Operator' }] }),
@@ -147,7 +150,7 @@ describe('an operator', () => {
   );
 });
 
-describe('a refusal by a rule', () => {
+describe("refusals", () => {
   beforeEach(async () => {
     await post('/printers', PRINTER);
     await post('/spools', {
@@ -177,7 +180,7 @@ describe('a refusal by a rule', () => {
     ['/jobs/J1/finish', {}, 422, 'invalidTransition', { job: 'J1', from: 'Queued', to: 'Done' }],
     ['/spools/S1/move', { printer: 'P1', slot: 2 }, 422, 'noSuchSlot', { printer: 'P1', slots: 1 }],
     ['/activity/1/undo', {}, 409, 'inUse', { kind: 'printer', id: 'P1', by: 'jobs' }],
-  ])('of %s %j is %i %s', async (path, body, status, code, params) => {
+  ])("%s %j returns %i %s", async (path, body, status, code, params) => {
     const before = recordsOf(served);
     const answer = await post(path, body);
     expect(answer).toMatchObject(problem(status, { code, params, type: 'about:blank', detail: text(/\.$/) }));
@@ -185,7 +188,7 @@ describe('a refusal by a rule', () => {
     expect(recordsOf(served)).toBe(before);
   });
 
-  it('in which something stands in the way is a conflict', async () => {
+  it("returns 409 for conflicts with existing state", async () => {
     await post('/jobs/J1/start', { cleared: true });
     expect(await post('/jobs/J2/start')).toMatchObject(
       problem(409, { code: 'printerBusy', params: { printer: 'P1', job: 'J1' } }),
@@ -201,7 +204,7 @@ describe('a refusal by a rule', () => {
     expect(await post(`/activity/${undo}/undo`)).toMatchObject(problem(409, { code: 'changedSince' }));
   });
 
-  it('in an undo list is reported per activity', async () => {
+  it("reports conflicts per activity when undoing a list", async () => {
     const last = String(served.solo.shop.archive.activity.length);
     expect(await post('/commands', { type: 'activity.undo', id: [last, '1'] })).toMatchObject({
       status: 200,
@@ -209,7 +212,7 @@ describe('a refusal by a rule', () => {
     });
   });
 
-  it('of one of several is the same, with which one it was', async () => {
+  it("uses the status and position of the refused command in a batch", async () => {
     const before = recordsOf(served);
     const hold = { type: 'job.hold', id: 'J1', held: true };
     const commands = [hold, { type: 'printer.create', ...PRINTER }];
@@ -228,11 +231,11 @@ describe('a refusal by a rule', () => {
     );
   });
 
-  it('because others do not know the command yet is a conflict, too', () => {
+  it("returns 409 if other workstations do not support the command yet", () => {
     expect(refusedBy({ code: 'tooNew', params: {} })).toMatchObject({ status: 409, code: 'tooNew' });
   });
 
-  it('tells why something does not fit, as codes and in words', async () => {
+  it("reports mismatches with codes and a message", async () => {
     await post('/printers/P1/maintain', { on: true });
     expect(await post('/jobs/J1/start')).toMatchObject(
       problem(422, {
@@ -244,14 +247,14 @@ describe('a refusal by a rule', () => {
   });
 });
 
-describe('a shape that is wrong', () => {
+describe("validation", () => {
   const errorsOf = async (path: string, body: unknown) => {
     const answer = await post(path, body);
     expect(answer).toMatchObject(problem(400, { detail: text(/^Body: /) }));
     return (answer.body as { errors: unknown }).errors;
   };
 
-  it('is told field by field', async () => {
+  it("reports each invalid field", async () => {
     expect(await errorsOf('/printers', { maker: 7, slots: 65, tags: ['a', ' '] })).toEqual([
       { path: 'maker', message: 'must be text' },
       { path: 'model', message: 'is missing' },
@@ -261,7 +264,7 @@ describe('a shape that is wrong', () => {
     expect(await errorsOf('/printers/P1/maintain', {})).toEqual([{ path: 'on', message: 'is missing' }]);
   });
 
-  it('is told inside of a choice, too', async () => {
+  it("reports errors inside unions", async () => {
     const spool = { totalMg: 9, remainingMg: 9 };
     expect(await errorsOf('/spools', { ...spool, filament: { product: { colour: 'x' } } })).toEqual([
       { path: 'filament.product.material', message: 'is missing' },
@@ -272,22 +275,22 @@ describe('a shape that is wrong', () => {
     expect(await errorsOf('/spools', spool)).toEqual([{ path: 'filament', message: 'is missing' }]);
   });
 
-  it('is told where a command is none', async () => {
+  it("reports a missing or unknown command type", async () => {
     expect(await errorsOf('/commands', {})).toEqual([{ path: 'type', message: 'is missing' }]);
     expect(await errorsOf('/commands', { type: 'job.explode' })).toEqual([
       { path: 'type', message: text(/^must be one of filament\.create, .*activity\.undo, batch$/) },
     ]);
   });
 
-  it.each(['[]', 'null', '"x"', '3'])('%s is no object', async (body) => {
+  it.each(['[]', 'null', '"x"', '3'])("rejects the non-object body %s", async (body) => {
     expect(await errorsOf('/printers', body)).toEqual([{ path: '', message: 'must be a JSON object' }]);
   });
 
-  it('of an id in the path is told before anything is recorded', async () => {
+  it("rejects an invalid path ID", async () => {
     expect(await post('/printers/%00/clear')).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 
-  it('that is too long, of another type or no JSON stays outside', async () => {
+  it("rejects oversized bodies, other media types and invalid JSON", async () => {
     expect(await post('/printers', { ...PRINTER, note: 'x'.repeat(65_536) })).toMatchObject(problem(413, {}));
     expect(await post('/printers', 'a=b', { 'content-type': 'text/plain' })).toMatchObject(problem(415, {}));
     expect(await post('/printers', '{"id":')).toMatchObject(problem(400, {}));
@@ -295,8 +298,8 @@ describe('a shape that is wrong', () => {
   });
 });
 
-describe('when it cannot be carried out', () => {
-  it('503 says when to come again, and certainly nothing has changed', async () => {
+describe("failures", () => {
+  it("returns 503 with Retry-After and changes nothing without a quorum", async () => {
     served.solo.setMode('readingOnly');
     const answer = await post('/printers', PRINTER);
     expect(answer).toMatchObject(problem(503, { detail: text(/majority/) }));
@@ -304,14 +307,14 @@ describe('when it cannot be carried out', () => {
     expect(served.solo.shop.printers.size).toBe(0);
   });
 
-  it('504 leaves it open', async () => {
+  it("returns 504 if the outcome is unknown", async () => {
     served.solo.failNext(new UnknownOutcome('The answer was lost on the way.'));
     expect(await post('/printers', PRINTER)).toMatchObject(
       problem(504, { detail: 'The answer was lost on the way.' }),
     );
   });
 
-  it('500 is logged and keeps its inside to itself', async () => {
+  it("logs an unexpected error and returns 500 without details", async () => {
     served.solo.failNext(new Error('secret path'));
     const answer = await post('/printers', PRINTER);
     expect(answer).toMatchObject(problem(500, {}));
@@ -320,7 +323,7 @@ describe('when it cannot be carried out', () => {
   });
 });
 
-it('another page in the browser is refused like everywhere', async () => {
+it("rejects cross-origin requests", async () => {
   const headers = { host: `127.0.0.1:${served.port}`, origin: 'https://evil.example' };
   const { status, text: body } = await forge(served, 'POST', '/api/v2/printers', headers, '{}');
   expect([status, JSON.parse(body)]).toMatchObject([403, { status: 403, detail: text(/Origin/) }]);

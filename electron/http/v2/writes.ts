@@ -1,6 +1,7 @@
 /**
- * The write routes, generated from the domain's table of commands: `job.create` is `POST /jobs`, `job.edit`
- * is `PATCH /jobs/:id`, and any other `job.start` is `POST /jobs/:id/start`. `POST /commands` takes any of them.
+ * The write routes, generated from the domain's commands: `job.create` is `POST /jobs`, `job.edit` is `PATCH
+ * /jobs/:id`, and others such as `job.start` are `POST /jobs/:id/start`. `POST /commands` accepts any
+ * command.
  */
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
@@ -29,16 +30,15 @@ const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
   'job.repeat',
 ]);
 
-/** Which field of the command the id in the path is. */
+/** The command field that receives the path ID. */
 const idField = (type: CommandType) => (type === 'job.repeat' ? 'job' : 'id');
 
-/** The kind of record that a command is about, as it stands in paths. */
+/** Returns the collection that a command acts on. */
 export function kindOf(type: CommandType): KindName {
   // Every type is `kind.verb`.
   return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
 }
 
-/** Where a command has a call of its own. */
 export function placeOf(type: CommandType): Readonly<{ method: 'POST' | 'PATCH'; path: string }> {
   const verb = type.slice(type.indexOf('.') + 1);
   const path = `/api/v2/${kindOf(type)}`;
@@ -47,21 +47,24 @@ export function placeOf(type: CommandType): Readonly<{ method: 'POST' | 'PATCH';
   return { method: 'POST', path: `${path}/:id/${verb}` };
 }
 
-/** The command of a call. @param id of the path, where it has one. The body has passed the route's schema. */
+/** Builds a command from the path ID, if any, and a validated body. */
 export function commandOf(type: CommandType, id: string | undefined, body: object): CommandInput {
   const named = id === undefined ? {} : { [idField(type)]: id };
   return { ...body, ...named, type } as CommandInput;
 }
 
-/** The type that says which kind of record the answer's id is of: of several commands that of the first. */
+/** Returns the type that determines the result's collection. For a batch, that is its first command. */
 function leadOf(command: CommandInput): CommandType {
   if (command.type !== 'batch') return command.type;
   const [first] = command.commands;
-  if (first === undefined) throw new TypeError('the schema lets no empty batch through');
+  if (first === undefined) throw new TypeError('unexpected empty batch');
   return first.type;
 }
 
-/** What is answered to a command that was carried out. @throws Refused where a rule forbids it */
+/**
+ * Builds the response to an executed command.
+ * @throws HttpError if the command was refused
+ */
 export function answerOf(shop: State, command: CommandInput, answer: Answer) {
   if (!answer.ok) throw refusedBy(answer.refusal);
   const { id, ids, conflicts } = answer;

@@ -1,4 +1,4 @@
-/** npm's scripts as people run them, on a real Electron, with what it takes to look into the app. */
+/** Runs npm scripts against a real Electron with debugging enabled. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -13,13 +13,13 @@ import { until } from '../../testing/until.ts';
 export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
- * A folder for ELECTRON_OVERRIDE_DIST_PATH: the very Electron that the suite found, unpacked as its package has it,
- * told to open its two doors for debuggers.
+ * Returns a directory for ELECTRON_OVERRIDE_DIST_PATH that wraps the suite's Electron with both debug ports
+ * open.
  */
 export async function openElectron(): Promise<string> {
   const { platform, env } = process;
   const { executable } = layoutOf(platform);
-  // Whatever had to be unpacked is so since the suite began.
+  // Already unpacked during suite setup.
   const unpack = () => Promise.resolve();
   const real = await chooseElectron({ platform, env, root: ROOT, exists: existsSync, unpack });
   const folder = await emptyPlace();
@@ -31,7 +31,7 @@ export async function openElectron(): Promise<string> {
   return folder;
 }
 
-/** A data directory and the flags for it, with ports of its own. */
+/** Creates a data directory, free ports and the flags for them. */
 export async function ownPlace(): Promise<
   Readonly<{ data: string; http: number; flags: readonly string[] }>
 > {
@@ -42,32 +42,31 @@ export async function ownPlace(): Promise<
   return { data, http, flags };
 }
 
-/** npm with a script of a project's package.json; what it runs is gone when the test ends. */
+/** Runs an npm script. Its process tree is killed when the test ends. */
 export class Npm extends RunningProcess {
   constructor(root: string, script: readonly string[], electron: string) {
     const env = { ELECTRON_OVERRIDE_DIST_PATH: electron, npm_config_update_notifier: 'false' };
     super('npm', script, { cwd: root, env });
     onTestFinished(async () => {
-      // All at once: whom it has started hold its pipes, and it is not gone to us before they are closed.
+      // Kill the whole tree: descendants hold npm's pipes open, which would block the close event.
       for (const pid of this.isRunning ? this.family() : []) killIfThere(pid);
       await this.kill('SIGKILL');
     });
   }
 
-  /** How often it has said so, on stdout. */
+  /** Counts matches in stdout. */
   times(pattern: RegExp): number {
     return [...this.stdout.matchAll(new RegExp(pattern, 'g'))].length;
   }
 
-  /** Where Chromium's DevTools protocol is spoken by the app that was started last. */
+  /** Returns the DevTools URL of the most recently started app. */
   async devTools(): Promise<string> {
     await this.said(/DevTools listening on ws:\S+/);
     return [...this.stderr.matchAll(/DevTools listening on (ws:\S+)/g)].at(-1)?.[1] ?? '';
   }
 
   /**
-   * Itself, all processes that it has started, and these, and so on: every parent before its children. Their
-   * numbers tell nothing of who came first, for the system begins again with low ones when it has run out.
+   * Returns this PID and all descendants, parents first. PIDs wrap around, so numeric order means nothing.
    */
   family(): readonly number[] {
     const parents = new Map(
@@ -89,23 +88,23 @@ const isNumber = (name: string) => /^\d+$/.test(name);
 
 function parentOf(pid: string): number {
   try {
-    // The name, in brackets, may hold anything; state and parent follow.
+    // The name in parentheses can contain anything; the state and parent PID follow it.
     return Number(/\) \S+ (\d+) [^)]*$/.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1]);
   } catch {
     return 0;
   }
 }
 
-/** Signals a process that may have ended meanwhile, as one does whose parent was signalled first. */
+/** Signals a process, ignoring one that has already exited. */
 export function killIfThere(pid: number, signal: NodeJS.Signals = 'SIGKILL'): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // Gone already.
+    // Already exited.
   }
 }
 
-/** Whether it runs; one that has ended and that nobody has asked about does not. */
+/** Zombies do not count as running. */
 export function isRunning(pid: number): boolean {
   try {
     return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
@@ -114,7 +113,7 @@ export function isRunning(pid: number): boolean {
   }
 }
 
-/** Resolves when none of them is left; rejects with those that are. */
+/** Waits until all the processes have exited. */
 export async function untilGone(pids: readonly number[]): Promise<void> {
-  await until(`the end of all of ${pids.join(', ')}`, () => !pids.some(isRunning));
+  await until(`the exit of ${pids.join(', ')}`, () => !pids.some(isRunning));
 }

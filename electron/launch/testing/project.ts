@@ -1,4 +1,4 @@
-/** A project's folder of its own, with the built entries and an `electron` package that a test makes up. */
+/** A temporary project with the built entry points and a fake `electron` package. */
 import { chmod, cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -11,20 +11,20 @@ export type Project = Readonly<{
   root: string;
   data: string;
   http: number;
-  /** Writes a file of its `electron` package, a program if it says so. */
+  /** Writes a file into the fake `electron` package. */
   electron: (path: string, text: string, mode?: number) => Promise<string>;
-  /** `npm start`, as if on a display unless the environment says otherwise. */
+  /** Runs the `npm start` entry point, with DISPLAY set unless overridden. */
   start: (env?: Readonly<Record<string, string | undefined>>) => RunningProcess;
 }>;
 
-/** Nobody connects to it: the programs that run here are made up. */
+/** The fake executables never connect to this display. */
 const ON_A_DISPLAY = {
   DISPLAY: ':20999',
   WAYLAND_DISPLAY: undefined,
   ELECTRON_OVERRIDE_DIST_PATH: undefined,
 };
 
-/** A program that answers by Node, whatever its folder's kind of module is. */
+/** Turns a script into an executable with a Node shebang. */
 export const program = (script: string): string => `#!${process.execPath}\n${script}\n`;
 
 export async function createProject(): Promise<Project> {

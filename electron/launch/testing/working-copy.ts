@@ -1,4 +1,4 @@
-/** A copy of the project's sources to be edited, on the packages of this one. */
+/** An editable copy of the sources that shares this project's node_modules. */
 import { cp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { emptyPlace } from '../../testing/place.ts';
@@ -6,7 +6,7 @@ import { ROOT } from './npm.ts';
 
 export type WorkingCopy = Readonly<{
   root: string;
-  /** Puts one text in place of another that the file has; returns the file as it was. */
+  /** Replaces `text` in a file and returns the previous contents. */
   edit: (file: string, text: string, other: string) => Promise<string>;
   write: (file: string, text: string) => Promise<void>;
 }>;

@@ -1,4 +1,7 @@
-/** For a runtime other than the tests' own: makes a shop, links two nodes over TLS, and says what it saw in JSON. */
+/**
+ * Script to run under another runtime: connects two nodes of a new shop over TLS and prints the results as
+ * JSON.
+ */
 import { judgePeer } from '../../membership/identity/judge.ts';
 import { type Note, tlsNet } from './nodes.ts';
 

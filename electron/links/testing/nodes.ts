@@ -1,4 +1,4 @@
-/** Nodes that remember what their links told them, over either kind of link. */
+/** Test nodes that record their transport's events, over TLS or in memory. */
 import { createMemoryNetwork } from '../memory.ts';
 import { createTlsLinks, type TlsLinks, type TlsLinksOptions } from '../tls.ts';
 import type { Address, Hello, Links, Peer } from '../types.ts';
@@ -7,7 +7,7 @@ import { TestShop } from './shop.ts';
 export const MAX_FRAME = 64 * 1024;
 export const MAX_BACKLOG = 256 * 1024;
 
-/** Any map with a `type` is a message here. */
+/** Any object with a `type`. */
 export type Note = Readonly<{ type: string }> & Readonly<Record<string, unknown>>;
 
 export function decodeNote(value: unknown): Note | null {
@@ -33,11 +33,11 @@ export type Told =
   | Readonly<{ type: 'refused'; peer: string | null; code: string }>
   | Readonly<{ type: 'message'; from: string; message: Note }>;
 
-/** Links and everything they told, in order. */
+/** A transport and all its events, in order. */
 export class TestNode<L extends Links<Note> = Links<Note>> {
   readonly links: L;
   readonly told: Told[] = [];
-  /** The messages among it. */
+  /** The received messages only. */
   readonly messages: Note[] = [];
   readonly #waiting = new Set<() => void>();
 
@@ -47,7 +47,7 @@ export class TestNode<L extends Links<Note> = Links<Note>> {
 
   start(): Promise<Address> {
     return this.links.start({
-      // Which port it got is the system's choice.
+      // Normalise the port, which the operating system picks.
       up: (peer, hello) => this.#tell({ type: 'up', peer, hello: { ...hello, link: { port: 7100 } } }),
       refused: (peer, code) => this.#tell({ type: 'refused', peer, code }),
       down: (peer) => this.#tell({ type: 'down', peer }),
@@ -61,7 +61,7 @@ export class TestNode<L extends Links<Note> = Links<Note>> {
     for (const check of [...this.#waiting]) check();
   }
 
-  /** Resolves once that holds; it is asked after each event. */
+  /** Resolves once the condition holds. It is checked after each event. */
   until(holds: () => boolean): Promise<void> {
     return new Promise((resolve) => {
       const check = () => {
@@ -83,7 +83,7 @@ export class TestNode<L extends Links<Note> = Links<Note>> {
   }
 }
 
-/** Nodes that know each other. A node created again under its id takes over its address. */
+/** A network of nodes that know each other. A restarted node keeps its address. */
 export type TestNet<L extends Links<Note> = Links<Note>> = Readonly<{
   start: (
     node: string,
@@ -93,7 +93,7 @@ export type TestNet<L extends Links<Note> = Links<Note>> = Readonly<{
   stop: () => Promise<void>;
 }>;
 
-/** Strangers by the hundred come from this one computer. */
+/** Tests open hundreds of unauthenticated connections from one address. */
 const UNLIMITED = { burst: 1_000_000, perSecond: 1_000_000 };
 
 export type TlsNet = TestNet<TlsLinks<Note>> &

@@ -1,4 +1,4 @@
-/** The certificates of a shop, and who is believed by them. */
+/** Issues and verifies certificates for a test shop. */
 import { type Authority, createAuthority, issueLeaf } from '../../membership/identity/authority.ts';
 import { judgePeer } from '../../membership/identity/judge.ts';
 import { createKeyPair } from '../../membership/identity/keys.ts';
@@ -9,9 +9,9 @@ type Ids = Readonly<{ clusterId: string; epoch: number }>;
 const IDS: Ids = { clusterId: 'cluster-1', epoch: 0 };
 
 export class TestShop {
-  /** Ids that are removed. */
+  /** IDs of removed nodes. */
   readonly removed = new Set<string>();
-  /** Boots that are known to be a copy's, by nonce. */
+  /** Boot nonces to reject as clones. */
   readonly copies = new Set<string>();
   readonly #authority: Promise<Authority>;
   #known: readonly Authority[] = [];
@@ -20,7 +20,7 @@ export class TestShop {
     this.#authority = createAuthority({ clusterId: IDS.clusterId, generation: 0 });
   }
 
-  /** A new key with a certificate for that node. */
+  /** Creates a key and a certificate for the node. */
   async identityOf(node: string, { clusterId, epoch }: Ids = IDS): Promise<LinkIdentity> {
     const authority = await this.#authority;
     this.#known = [authority];

@@ -1,4 +1,4 @@
-/** Somebody with a certificate, a socket and no manners. */
+/** A raw TLS client for testing protocol violations. */
 import type { TLSSocket } from 'node:tls';
 import { decodeBody, encodeFrame, FrameReader } from '../frames.ts';
 import { helloFrame, MAX_HELLO_BYTES } from '../hello.ts';

@@ -1,7 +1,7 @@
 /**
- * The shop's own certificate authority: makes its certificates and those of its members. Certificates are
- * DER, keys PKCS8 and SPKI, all in base64. Their dates are for the eyes of tools: nobody of ours looks at
- * them, because a clock may be off by a year, and removal, not expiry, ends a certificate (`judge.ts`).
+ * The shop's certificate authority (CA), which issues CA and member certificates. Certificates are DER and
+ * keys PKCS8 or SPKI, all base64. Validity dates exist only for external tools. PrintRaft ignores them,
+ * because clocks can be far off and certificates end by revocation (see `verifyCertificate`).
  */
 import { randomBytes, webcrypto } from 'node:crypto';
 import type { Extension, JsonName } from '@peculiar/x509';
@@ -10,7 +10,7 @@ import { createKeyPair, ECDSA, publicKeyOf } from './keys.ts';
 import { authorityCommonName, authorityUri, type LeafName, leafUri } from './names.ts';
 
 export type Authority = Readonly<{
-  /** 0 for the first; each one that replaces another is one higher. */
+  /** Starts at 0 and increases with each rotation. */
   generation: number;
   certificate: string;
   privateKey: string;
@@ -19,13 +19,13 @@ export type Authority = Readonly<{
 export type AuthorityRequest = Readonly<{
   clusterId: string;
   generation: number;
-  /** Whose successor it is; exactly generation 0 has none, and signs itself. */
+  /** The CA being replaced. Absent only for generation 0, which is self-signed. */
   parent?: Pick<Authority, 'generation' | 'privateKey'>;
 }>;
 
 export type LeafRequest = LeafName & Readonly<{ publicKey: string }>;
 
-/** A certificate cannot be made from what was given; the message is one sentence. */
+/** A certificate could not be created from the given input. */
 export class CertificateError extends Error {
   override readonly name = 'CertificateError';
 }
@@ -33,14 +33,14 @@ export class CertificateError extends Error {
 const SIGNING = { name: 'ECDSA', hash: 'SHA-256' } as const;
 const YEARS = 20;
 
-/** A new authority with a key of its own. Rejects with CertificateError. */
+/** Creates a CA with a new key. Rejects with CertificateError. */
 export async function createAuthority({
   clusterId,
   generation,
   parent,
 }: AuthorityRequest): Promise<Authority> {
   if (generation !== (parent === undefined ? 0 : parent.generation + 1))
-    throw new CertificateError(`An authority of generation ${generation} cannot follow from its parent.`);
+    throw new CertificateError(`An authority of generation ${generation} must directly follow its parent.`);
   const { privateKey, publicKey } = await createKeyPair();
   const certificate = await sign({
     subject: commonName(authorityCommonName(generation)),
@@ -59,8 +59,9 @@ export async function createAuthority({
 }
 
 /**
- * A member's certificate, for both ends of a link. Whoever has it signed belongs: only after the log says so.
- * Rejects with CertificateError where the key is none of ours or a name cannot be written.
+ * Issues a member's client and server certificate. It grants membership, so call this only after the
+ * admission is committed. Rejects with CertificateError for an unsupported key or a name that cannot be
+ * encoded.
  */
 export async function issueLeaf(
   authority: Pick<Authority, 'generation' | 'privateKey'>,
@@ -75,7 +76,7 @@ export async function issueLeaf(
     },
     extensions: (x509) => [
       new x509.BasicConstraintsExtension(false, undefined, true),
-      // BoringSSL enforces it: TLS 1.3 signs its handshake.
+      // Required by BoringSSL, because TLS 1.3 signs the handshake.
       new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
       new x509.ExtendedKeyUsageExtension([
         x509.ExtendedKeyUsage.serverAuth,
@@ -87,8 +88,7 @@ export async function issueLeaf(
 }
 
 /**
- * A certificate that a newcomer signs for itself: it proves which key speaks, and says nothing else.
- * Rejects with CertificateError.
+ * Creates a joiner's self-signed certificate, which only identifies its key. Rejects with CertificateError.
  */
 export async function selfSigned(privateKey: string): Promise<string> {
   const name = commonName('PrintRaft newcomer');
@@ -131,12 +131,12 @@ async function sign({ subject, publicKey, issuer, extensions }: Signing): Promis
         signingKey,
         extensions: extensions(x509),
       },
-      // The same object under its other type: the DOM's.
+      // The library expects the DOM type of the same object.
       webcrypto as unknown as Crypto,
     );
     return Buffer.from(certificate.rawData).toString('base64');
   } catch (cause) {
-    throw new CertificateError('A certificate could not be made.', { cause });
+    throw new CertificateError('Could not create a certificate.', { cause });
   }
 }
 
@@ -144,11 +144,11 @@ function publicOf(privateKey: string): string {
   try {
     return publicKeyOf(privateKey);
   } catch (cause) {
-    throw new CertificateError('A certificate could not be made: that is no key.', { cause });
+    throw new CertificateError('Could not create a certificate: invalid private key.', { cause });
   }
 }
 
-/** Words of ours only: what a user chose stands in the URI, where every character can be written. */
+/** For fixed text only. User-chosen values go in the URI, which can encode any character. */
 function commonName(text: string): JsonName {
   return [{ CN: [text] }];
 }

@@ -1,4 +1,4 @@
-/** What a public key is known by. */
+/** Public key fingerprints. */
 import { createHash } from 'node:crypto';
 
 /** SHA-256 of a public key (SPKI, DER), base64url: 43 characters. */

@@ -11,7 +11,7 @@ const CLUSTER = 'cluster-of-this-shop';
 const der = (text: string) => Buffer.from(text, 'base64');
 const keyOf = ({ publicKey }: KeyPair) => fingerprintOf(der(publicKey));
 
-/** Authorities of one shop, each the successor of the one before. */
+/** Creates a chain of CAs, each signed by the previous one. */
 async function dynasty(count: number, clusterId = CLUSTER, founder?: Authority): Promise<Authority[]> {
   const line = founder === undefined ? [await createAuthority({ clusterId, generation: 0 })] : [founder];
   while (line.length < count) {
@@ -31,7 +31,7 @@ beforeAll(async () => {
 const leafOf = async (generation: number, node = 'n-1', epoch = 0, signer = authorities) =>
   der(await issueLeaf(signer[generation]!, { clusterId: CLUSTER, epoch, node, publicKey: keys.publicKey }));
 
-/** All authorities, as a peer that is up to date shows them. */
+/** By default presents the full chain, as an up-to-date peer would. */
 const shows = (leaf: Buffer, chain = authorities): Shown => ({
   leaf,
   chain: chain.map(({ certificate }) => certificate),
@@ -51,34 +51,34 @@ const reason = (shown: Shown, known: Trust) => {
   return judged.ok ? 'ok' : judged.reason;
 };
 
-describe('a certificate signed by the newest authority', () => {
-  it('is believed, of members and of those that joined meanwhile', async () => {
+describe("a certificate signed by the newest CA", () => {
+  it("is accepted for known members and for nodes not yet in the roster", async () => {
     const shown = shows(await leafOf(4));
     const accepted = { ok: true, node: 'n-1', key: keyOf(keys) };
     expect(judgePeer(shown, trust(5))).toEqual(accepted);
     expect(judgePeer(shown, trust(5, { memberKeys: new Map([['n-1', keyOf(keys)]]) }))).toEqual(accepted);
   });
 
-  it('is refused with another key than that of the member of that id', async () => {
+  it("is rejected if the member with that ID has a different key", async () => {
     const memberKeys = new Map([['n-1', keyOf(await createKeyPair())]]);
     expect(reason(shows(await leafOf(4)), trust(5, { memberKeys }))).toBe('otherKey');
   });
 
-  it('is refused once the id is removed, also where it is not heard of any more', async () => {
+  it("is rejected once its ID is revoked, whichever CA signed it", async () => {
     const tombstones = new Set(['n-1']);
     expect(reason(shows(await leafOf(4)), trust(5, { tombstones }))).toBe('removed');
     expect(reason(shows(await leafOf(1)), trust(5, { tombstones }))).toBe('removed');
     expect(reason(shows(await leafOf(4)), trust(2, { tombstones }))).toBe('removed');
   });
 
-  it('is refused of another shop and of another epoch', async () => {
+  it("is rejected for another shop or epoch", async () => {
     expect(reason(shows(await leafOf(4)), trust(5, { clusterId: 'another-shop' }))).toBe('otherShop');
     expect(reason(shows(await leafOf(4, 'n-1', 1)), trust(5))).toBe('otherEpoch');
   });
 });
 
-describe('a certificate signed by an earlier authority', () => {
-  it('counts only while the roster holds its key', async () => {
+describe("a certificate signed by an older CA", () => {
+  it("is accepted only while its key is in the roster", async () => {
     const shown = shows(await leafOf(1));
     expect(reason(shown, trust(5, { memberKeys: new Map([['n-1', keyOf(keys)]]) }))).toBe('ok');
     expect(reason(shown, trust(5))).toBe('oldAuthority');
@@ -86,15 +86,15 @@ describe('a certificate signed by an earlier authority', () => {
   });
 });
 
-describe('a certificate signed by an authority not heard of yet', () => {
-  it('is believed when the newest known one vouches for it, step by step', async () => {
+describe("a certificate signed by a CA that is not yet known", () => {
+  it("is accepted if it chains to the newest known CA", async () => {
     const shown = shows(await leafOf(4));
     for (const known of [1, 2, 3, 4]) expect(reason(shown, trust(known))).toBe('ok');
-    // Also when it shows no more than what is new.
+    // Presenting only the new part of the chain is enough.
     expect(reason({ ...shown, chain: shown.chain.slice(2) }, trust(2))).toBe('ok');
   });
 
-  it('is refused when a step is missing or in the wrong place', async () => {
+  it("is rejected if the chain has a gap or is out of order", async () => {
     const leaf = await leafOf(4);
     for (const gap of [1, 2, 3, 4])
       expect(
@@ -110,14 +110,14 @@ describe('a certificate signed by an authority not heard of yet', () => {
     expect(reason(shows(leaf, []), trust(4))).toBe('unknownAuthority');
   });
 
-  it('is refused when somebody removed went on from an authority that is not the newest here', async () => {
+  it("is rejected if a removed member forked the chain from an older CA", async () => {
     const rogue = await dynasty(3, CLUSTER, authorities[0]);
     const leaf = await leafOf(2, 'n-9', 0, rogue);
     expect(reason(shows(leaf, rogue), trust(2))).toBe('unknownAuthority');
     expect(reason(shows(await leafOf(1, 'n-9', 0, rogue), rogue), trust(2))).toBe('unknownAuthority');
   });
 
-  it('is refused when a member signed it with its own key instead of an authority’s', async () => {
+  it("is rejected if it was signed with a member key instead of a CA key", async () => {
     const self = { generation: 4, privateKey: keys.privateKey };
     const parent = { generation: 0, privateKey: keys.privateKey };
     const forged = await createAuthority({ clusterId: CLUSTER, generation: 1, parent });
@@ -128,7 +128,7 @@ describe('a certificate signed by an authority not heard of yet', () => {
     expect(reason(shows(await leafOf(1, 'n-9', 0, asChain), asChain), trust(1))).toBe('unknownAuthority');
   });
 
-  it('is looked for through 64 removals and not through more', async () => {
+  it("is accepted across at most 64 rotations", async () => {
     const line = await dynasty(MAX_CHAIN + 2);
     const known = { ...trust(1), authorities: line.slice(0, 1) };
     const far = await leafOf(MAX_CHAIN, 'n-1', 0, line);
@@ -139,8 +139,8 @@ describe('a certificate signed by an authority not heard of yet', () => {
   });
 });
 
-describe('what is no certificate of the shop', () => {
-  it('is refused: self-made ones, those of another shop under the same id, authorities themselves', async () => {
+describe("an invalid certificate", () => {
+  it("is rejected if self-signed, from another shop with the same ID, or a CA certificate", async () => {
     const other = await dynasty(1);
     expect(reason(shows(await leafOf(0, 'n-1', 0, other), other), trust(1))).toBe('unknownAuthority');
     expect(reason(shows(der(await selfSigned(keys.privateKey))), trust(1))).toBe('malformed');
@@ -148,7 +148,7 @@ describe('what is no certificate of the shop', () => {
     expect(reason(shows(await leafOf(0)), trust(0))).toBe('unknownAuthority');
   });
 
-  it('is refused and never throws, whatever its bytes', async () => {
+  it("never throws or changes identity, whatever its bytes", async () => {
     const good = await leafOf(4);
     const mutated = fc
       .array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
@@ -163,7 +163,7 @@ describe('what is no certificate of the shop', () => {
     fc.assert(
       fc.property(fc.oneof(mutated, cut, noise), chain, fc.integer({ min: 1, max: 5 }), (leaf, shown, n) => {
         const judged = judgePeer({ leaf, chain: shown }, trust(n));
-        // Only what is signed can pass: a change outside of that leaves the certificate what it was.
+        // Only changes outside the signed part can pass, and those leave the identity intact.
         if (judged.ok) expect(judged).toEqual({ ok: true, node: 'n-1', key: keyOf(keys) });
       }),
       { numRuns: fuzzRuns(400) },
@@ -171,8 +171,8 @@ describe('what is no certificate of the shop', () => {
   });
 });
 
-describe('names', () => {
-  it('come back as they were, whatever characters are in them', async () => {
+describe("certificate fields", () => {
+  it("round-trip any characters", async () => {
     const id = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 64 }).filter((text) => {
       return text.length <= 64 && text.isWellFormed();
     });
@@ -187,7 +187,7 @@ describe('names', () => {
     );
   });
 
-  it('that are not well-formed, and keys that are none, make no certificate', async () => {
+  it("are rejected if a name, key or generation is invalid", async () => {
     const [authority] = authorities;
     const request = { clusterId: CLUSTER, epoch: 0, node: 'n-1', publicKey: keys.publicKey };
     await expect(issueLeaf(authority!, { ...request, node: '\ud800' })).rejects.toThrow(CertificateError);
@@ -200,7 +200,7 @@ describe('names', () => {
   });
 });
 
-it('a leaf serves at both ends of a link and signs nothing but that, for 20 years and from long ago', async () => {
+it("issues non-CA leaves for client and server use, backdated and valid for 20 years", async () => {
   const leaf = new X509Certificate(await leafOf(0));
   expect(leaf.ca).toBe(false);
   expect(leaf.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2']);

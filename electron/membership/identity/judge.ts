@@ -1,35 +1,35 @@
 /**
- * Who is at the other end of a link, by certificates alone. TLS has proved that the peer holds the leaf's key;
- * whether that key belongs to the shop is decided here and not by OpenSSL, because no date may matter, and
- * because somebody who was away must not refuse a leader that joined meanwhile. Pure; garbage never throws.
+ * Verifies a peer's certificate. TLS has proved that the peer holds the leaf's key. Membership is checked
+ * here rather than by OpenSSL, because dates must not matter and a node that was offline must accept a leader
+ * that joined in the meantime. Pure; never throws on invalid input.
  */
 import { X509Certificate } from 'node:crypto';
 import { fingerprintOf } from './fingerprint.ts';
 import { readAuthorityName, readIssuer, readLeafName } from './names.ts';
 
-/** Sizes beyond which nothing is looked at. */
+/** Larger certificates are not parsed. */
 export const MAX_CERTIFICATE_BYTES = 4_096;
-/** How many authorities a peer may show, and so how many removals somebody may have been away for. */
+/** Maximum chain length, and so the number of CA rotations that an offline node can catch up on. */
 export const MAX_CHAIN = 64;
 
 export type KnownAuthority = Readonly<{ generation: number; certificate: string }>;
 
-/** What this node knows of its shop. */
+/** The local state that peers are verified against. */
 export type Trust = Readonly<{
   clusterId: string;
   epoch: number;
-  /** As the roster has them, oldest first; certificates in DER, base64. */
+  /** From the roster, oldest first. Certificates are base64 DER. */
   authorities: readonly KnownAuthority[];
   /** Members' key fingerprints by node id. */
   memberKeys: ReadonlyMap<string, string>;
-  /** Ids that are removed for good. */
+  /** Permanently revoked node IDs. */
   tombstones: ReadonlySet<string>;
 }>;
 
 export type Shown = Readonly<{
-  /** The certificate that TLS was spoken with, DER. */
+  /** The certificate from the TLS handshake, DER. */
   leaf: Uint8Array;
-  /** Authorities that the peer knows of, DER in base64, oldest first and without a gap. */
+  /** The peer's CA chain: base64 DER, oldest first, without gaps. */
   chain: readonly string[];
 }>;
 
@@ -40,7 +40,7 @@ export type Judgement =
   | Readonly<{ ok: true; node: string; key: string }>
   | Readonly<{ ok: false; reason: PeerRefusal; sentence: string }>;
 
-/** `key` is the fingerprint of the peer's public key. */
+/** On success, returns the peer's node ID and public key fingerprint. */
 export function judgePeer(shown: Shown, trust: Trust): Judgement {
   const leaf = parse(shown.leaf);
   const name = leaf === null ? null : readLeafName(leaf.subjectAltName);
@@ -65,7 +65,7 @@ export function judgePeer(shown: Shown, trust: Trust): Judgement {
   return { ok: true, node, key };
 }
 
-/** `later`: one that this node has not heard of, and that the newest it knows vouches for. */
+/** `later`: a CA that is not yet known but chains to the newest known one. */
 type Signer = 'newest' | 'earlier' | 'later';
 
 function signerOf(leaf: X509Certificate, chain: readonly string[], trust: Trust): Signer | null {
@@ -81,8 +81,8 @@ function signerOf(leaf: X509Certificate, chain: readonly string[], trust: Trust)
 }
 
 /**
- * Signature by signature from the newest authority known here up to the one that signed the leaf. A stranger's
- * claims cost this node one signature: the first step that is not vouched for is the last that is looked at.
+ * Verifies each signature from the newest known CA to the leaf. Stops at the first failure, so a forged chain
+ * costs only one verification.
  */
 function isVouchedFor(
   leaf: X509Certificate,
@@ -128,7 +128,7 @@ function parse(der: Uint8Array): X509Certificate | null {
   }
 }
 
-/** Null for a key of another kind than ours. */
+/** Returns null unless the key is P-256. */
 function spkiOf(certificate: X509Certificate): Buffer | null {
   try {
     const { publicKey } = certificate;

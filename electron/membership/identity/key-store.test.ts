@@ -25,8 +25,8 @@ async function identity(node = 'n-1') {
   return { authority, own: { node, key: privateKey, leaf, chain: [authority.certificate], boot } };
 }
 
-describe('the identity', () => {
-  it('is nobody’s at first, and then read back as it was written', async () => {
+describe("KeyStore", () => {
+  it("starts empty and reads back what was written", async () => {
     const store = createKeyStore(directory);
     expect([await store.readNode(), await store.readAuthorities()]).toEqual([null, []]);
     const { own, authority } = await identity();
@@ -38,19 +38,19 @@ describe('the identity', () => {
     expect((await readdir(path(''))).sort()).toEqual(['authority.json', 'node.json']);
   });
 
-  it('keeps a successor beside the authority that it follows, and no more than are of use', async () => {
+  it("keeps the three newest CA keys", async () => {
     const { own, authority } = await identity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
     for (const generation of [0, 1, 2, 1, 3]) await store.writeAuthority({ ...authority, generation });
     expect((await store.readAuthorities()).map(({ generation }) => generation)).toEqual([1, 2, 3]);
-    // Another identity in the same directory has nothing of the keys of the one before.
+    // A new identity in the same directory discards the previous one's CA keys.
     await store.writeNode((await identity()).own);
     await store.writeAuthority({ ...authority, generation: 7 });
     expect(await store.readAuthorities()).toEqual([{ generation: 7, privateKey: authority.privateKey }]);
   });
 
-  it('holds the authority’s key only under the node’s own', async () => {
+  it("encrypts CA keys with the node key", async () => {
     const { own, authority } = await identity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
@@ -68,7 +68,7 @@ describe('the identity', () => {
     );
   });
 
-  it('takes no authority’s key for that of another generation', async () => {
+  it("rejects a CA file with an added generation field", async () => {
     const { own, authority } = await identity();
     const store = createKeyStore(directory);
     await store.writeNode(own);
@@ -78,7 +78,7 @@ describe('the identity', () => {
     expect(await failureOf(store.readAuthorities())).toBeInstanceOf(IdentityError);
   });
 
-  it('is written by nobody who could not read it again', async () => {
+  it("does not write data that it could not read back", async () => {
     const { own, authority } = await identity();
     const store = createKeyStore(directory);
     await expect(store.writeAuthority(authority)).rejects.toThrow('This workstation has no identity yet.');
@@ -86,10 +86,10 @@ describe('the identity', () => {
     expect(await readdir(directory)).toEqual([]);
   });
 
-  it.runIf(process.platform !== 'win32')('is its user’s alone, also after somebody loosened it', async () => {
+  it.runIf(process.platform !== 'win32')("restricts its files to the owner and repairs loosened permissions", async () => {
     const { own, authority } = await identity();
     const store = createKeyStore(directory);
-    // A file left lying by a crash lends its mode to nothing.
+    // The mode of a temporary file left by a crash must not carry over.
     await store.writeNode(own);
     await writeFile(path('authority.json.tmp'), 'half', { mode: 0o666 });
     await chmod(path('authority.json.tmp'), 0o666);
@@ -106,8 +106,8 @@ describe('the identity', () => {
   });
 });
 
-describe('a boot', () => {
-  it('is on disk before it is told, with a higher counter and another nonce', async () => {
+describe("startBoot", () => {
+  it("persists a higher counter and a new nonce before returning", async () => {
     const store = createKeyStore(directory);
     const { own } = await identity();
     await store.writeNode(own);
@@ -117,7 +117,7 @@ describe('a boot', () => {
     expect(await createKeyStore(directory).readNode()).toEqual({ ...own, boot: boots[2]!.boot });
   });
 
-  it('is not one where there is no identity, or it cannot be written', async () => {
+  it("rejects if the identity is missing or inaccessible", async () => {
     await expect(startBoot(createKeyStore(directory))).rejects.toThrow(
       'This workstation has no identity yet.',
     );
@@ -128,16 +128,16 @@ describe('a boot', () => {
 });
 
 it.each([
-  ['half a file', '{"format":1,"node":"n-1"', /is damaged: it is not JSON\.$/, IdentityError],
-  ['no object', '7', /is damaged\.$/, IdentityError],
-  ['a missing part', '{"format":1,"node":"n-1"}', /is damaged at key\.$/, IdentityError],
+  ['a truncated file', '{"format":1,"node":"n-1"', /is damaged: it is not JSON\.$/, IdentityError],
+  ['a non-object', '7', /is damaged\.$/, IdentityError],
+  ['a missing field', '{"format":1,"node":"n-1"}', /is damaged at key\.$/, IdentityError],
   [
     'a newer format',
     '{"format":2}',
     /was written by a newer version of PrintRaft: please update this workstation\.$/,
     NewerIdentityError,
   ],
-])('%s is refused in one sentence that names the file and no key', async (_what, text, says, kind) => {
+])("rejects %s with a one-line error that names the file", async (_what, text, says, kind) => {
   const store = createKeyStore(directory);
   await store.writeNode((await identity()).own);
   await writeFile(path('node.json'), text);
@@ -149,7 +149,7 @@ it.each([
   expect(message).not.toContain('\n');
 });
 
-it('on Windows a list gives the directory to its user and takes it from everybody else', () => {
+it("builds a Windows ACL that grants access to the current user only", () => {
   expect(accessArguments('C:\\Users\\Ann B\\PrintRaft\\identity', 'SHOP\\Ann B')).toEqual([
     'C:\\Users\\Ann B\\PrintRaft\\identity',
     '/inheritance:r',

@@ -1,6 +1,6 @@
 /**
- * Who this node is, kept in `identity/` of its data directory and nowhere else: never in the log, a snapshot
- * or a backup. Only its user reads it; permissions that somebody loosened are tightened again on reading.
+ * Stores the node's identity in `identity/` under its data directory, and never in the log, a snapshot or a
+ * backup. Only the owner can read the files; loosened permissions are restored on read.
  */
 import { Troubled, trouble } from '../../../shared/contract/troubles.ts';
 import { randomBytes } from 'node:crypto';
@@ -16,7 +16,7 @@ import { unwrap, wrap } from './wrapping.ts';
 
 const FORMAT = 1;
 
-/** Authorities whose keys are kept at once. */
+/** Number of CA keys kept. */
 const MAX_KEYS = 3;
 
 const Base64 = z.base64().min(1).max(MAX_CERTIFICATE_BYTES);
@@ -26,16 +26,16 @@ const NodeFile = z.strictObject({
   node: z.string().min(1).max(64),
   /** Private key: PKCS8, DER, base64. */
   key: Base64,
-  /** Its certificate: DER, base64. */
+  /** Certificate: DER, base64. */
   leaf: Base64,
-  /** The newest authorities known when the leaf was signed, oldest first: DER, base64. */
+  /** The newest CA certificates known when the leaf was signed, oldest first: DER, base64. */
   chain: z.array(Base64).min(1).max(MAX_CHAIN).readonly(),
   boot: Boot,
 });
 
 const AuthorityFile = z.strictObject({
   format: z.literal(FORMAT),
-  /** The newest ones, oldest first: a successor is kept before the shop has agreed to it. */
+  /** The newest CA keys, oldest first. A new key is stored before its rotation is committed. */
   keys: z
     .array(z.strictObject({ generation: z.int().nonnegative(), wrapped: Base64 }))
     .min(1)
@@ -49,26 +49,32 @@ const RemovalsFile = z.strictObject({ format: z.literal(FORMAT), members, tombst
 export type NodeIdentity = Readonly<Omit<z.output<typeof NodeFile>, 'format'>>;
 export type AuthorityKey = Pick<Authority, 'generation' | 'privateKey'>;
 
-/** The identity cannot be used or written; the message is one sentence for the user. */
+/** The identity cannot be read or written. The message is shown to the user. */
 export class IdentityError extends Troubled {
   override readonly name: string = 'IdentityError';
 }
 
-/** It was written by a newer PrintRaft; nothing was touched. */
+/** The identity was written by a newer PrintRaft and has been left unchanged. */
 export class NewerIdentityError extends IdentityError {
   override readonly name = 'NewerIdentityError';
 }
 
-/** Everything is durable when it resolves, and rejects with IdentityError. */
+/** Writes are durable once they resolve. All methods reject with IdentityError. */
 export interface KeyStore {
-  /** Null: this directory is nobody yet. */
+  /** Returns null if the directory has no identity yet. */
   readNode(): Promise<NodeIdentity | null>;
   writeNode(identity: NodeIdentity): Promise<void>;
-  /** The newest ones that are here, oldest first; empty: this node was not given one, or not yet. */
+  /** Returns the stored CA keys, oldest first. Empty if the node has not received any. */
   readAuthorities(): Promise<readonly AuthorityKey[]>;
-  /** Wrapped under the node's key, so `writeNode` comes first. Replaces one of the same generation, or the oldest. */
+  /**
+   * Encrypts the key with the node's key, so call `writeNode` first. Replaces a key of the same generation,
+   * or evicts the oldest.
+   */
   writeAuthority(authority: AuthorityKey): Promise<void>;
-  /** Who was believed after the last removal that this node knows of (`removals.ts`); null: it knows of none. */
+  /**
+   * Returns the trust state as of the latest known removal (see `RevocationCache`), or null if there was
+   * none.
+   */
   readRemovals(): Promise<Believed | null>;
   writeRemovals(believed: Believed): Promise<void>;
 }
@@ -79,8 +85,8 @@ export function createKeyStore(directory: string): KeyStore {
 }
 
 /**
- * Begins a boot: another counter and a fresh nonce, on disk before anybody hears of them, by which a copy of
- * this disk gives itself away. Rejects with IdentityError, also where there is no identity.
+ * Increments the boot counter and generates a new nonce, persisting both before any peer sees them, so that a
+ * clone of this disk can be detected. Rejects with IdentityError, including when there is no identity.
  */
 export async function startBoot(store: KeyStore): Promise<NodeIdentity> {
   const known = await store.readNode();
@@ -128,7 +134,7 @@ class FileKeyStore implements KeyStore {
     const node = await this.readNode();
     if (node === null) throw new IdentityError(trouble('noIdentity'));
     const wrapped = wrap(privateKey, node.key, labelOf(generation));
-    // Of another node's, as when a directory joins anew, nothing is kept.
+    // Discard keys wrapped for a previous identity, as after rejoining.
     const known = await this.#read('authority.json', AuthorityFile).catch(() => null);
     const others = (known?.keys ?? []).filter(
       (one) => one.generation !== generation && isWrappedFor(node, one),
@@ -159,7 +165,7 @@ class FileKeyStore implements KeyStore {
 
   async #write<T>(name: string, schema: z.ZodType<T>, value: T): Promise<void> {
     const path = join(this.#directory, name);
-    // What could not be read again must not be written.
+    // Validate first, so that the file can always be read back.
     const text = `${JSON.stringify(schema.parse(value), null, 2)}\n`;
     try {
       await makeDirectory(this.#directory);
@@ -196,7 +202,7 @@ function parse<T>(path: string, text: string, schema: z.ZodType<T>): T {
     throw new NewerIdentityError(trouble('newerOwnFile', { path }));
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
-  // Where it is wrong, and not with which value: it may be a key.
+  // Report the path but not the value, which may be a key.
   const [issue] = parsed.error.issues;
   const where = issue?.path.join('.') ?? '';
   throw new IdentityError(

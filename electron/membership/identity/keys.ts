@@ -1,6 +1,6 @@
 /**
- * Key pairs of nodes and authorities: ECDSA on P-256, since Electron's BoringSSL fails Ed25519 certificates.
- * At rest and on the wire they are base64: PKCS8 for what is secret, SPKI for what is not.
+ * Key pairs of nodes and CAs. They use ECDSA P-256 because Electron's BoringSSL rejects Ed25519 certificates.
+ * Keys are stored and sent as base64: PKCS8 if private, SPKI if public.
  */
 import { createPrivateKey, createPublicKey, webcrypto } from 'node:crypto';
 
@@ -21,7 +21,7 @@ export async function createKeyPair(): Promise<KeyPair> {
   };
 }
 
-/** The public half, SPKI base64, of a private key, PKCS8 base64. Throws on what is none. */
+/** Derives the public key (base64 SPKI) from a private key (base64 PKCS8). Throws if the key is invalid. */
 export function publicKeyOf(privateKey: string): string {
   const key = createPrivateKey({ key: Buffer.from(privateKey, 'base64'), format: 'der', type: 'pkcs8' });
   return createPublicKey(key).export({ format: 'der', type: 'spki' }).toString('base64');

@@ -1,6 +1,6 @@
 /**
- * What certificates say of whom they are for, as one URI among the subject's alternative names. Parts are
- * percent-encoded, so that an id of any characters is told apart from the punctuation around it.
+ * Encodes a certificate's subject as a single URI in its subject alternative name. Parts are percent-encoded,
+ * so IDs may contain any character.
  */
 
 export type LeafName = Readonly<{ clusterId: string; epoch: number; node: string }>;
@@ -23,7 +23,7 @@ export function authorityCommonName(generation: number): string {
   return `PrintRaft authority ${generation}`;
 }
 
-/** Reads `X509Certificate.subjectAltName`; null unless it is one name of ours and nothing else. */
+/** Parses `X509Certificate.subjectAltName`. Returns null unless it is exactly one PrintRaft URI. */
 export function readLeafName(subjectAltName: string | undefined): LeafName | null {
   const [, clusterId, epoch, node] = LEAF.exec(subjectAltName ?? '') ?? [];
   if (clusterId === undefined || epoch === undefined || node === undefined) return null;
@@ -32,7 +32,7 @@ export function readLeafName(subjectAltName: string | undefined): LeafName | nul
   return { clusterId: decoded.clusterId, epoch: Number(epoch), node: decoded.node };
 }
 
-/** As `readLeafName`, of an authority's certificate. */
+/** Like `parseLeafName`, for a CA certificate. */
 export function readAuthorityName(subjectAltName: string | undefined): AuthorityName | null {
   const [, encoded, generation] = AUTHORITY.exec(subjectAltName ?? '') ?? [];
   if (encoded === undefined || generation === undefined) return null;
@@ -40,13 +40,16 @@ export function readAuthorityName(subjectAltName: string | undefined): Authority
   return clusterId === null ? null : { clusterId, generation: Number(generation) };
 }
 
-/** Which authority a certificate claims to be signed by: where to look for the key, and no more. */
+/**
+ * Returns the CA generation that a certificate names as its issuer. Unverified: use it only to look up the
+ * key.
+ */
 export function readIssuer(issuer: string): number | null {
   const generation = ISSUER.exec(issuer)?.[1];
   return generation === undefined ? null : Number(generation);
 }
 
-/** Quotes too, which Node would quote again when it shows a name. */
+/** Also encodes apostrophes, which would make Node quote the name. */
 function encode(part: string): string {
   return encodeURIComponent(part).replaceAll("'", '%27');
 }

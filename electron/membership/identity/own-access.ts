@@ -1,4 +1,4 @@
-/** Files that only their user reads: modes where there are such, an access list on Windows. */
+/** Restricts files to their owner, with POSIX modes or a Windows ACL. */
 import { execFile } from 'node:child_process';
 import { chmod, stat } from 'node:fs/promises';
 import { userInfo } from 'node:os';
@@ -9,21 +9,21 @@ import { SECRET_MODE } from '../../storage/files.ts';
 export const OWN_DIRECTORY = 0o700;
 
 /**
- * The arguments with which `icacls` makes a directory, and what is in it, its user's alone: nothing inherited
- * from above, and one entry that is inherited below.
- * @param user as `DOMAIN\name`, or a name of this computer's
+ * Returns the `icacls` arguments that restrict a directory and its contents to one user: inherited entries
+ * are removed and one inheritable entry is added.
+ * @param user a domain-qualified or local user name
  */
 export function accessArguments(directory: string, user: string): readonly string[] {
   return [directory, '/inheritance:r', '/grant:r', `${user}:(OI)(CI)F`, '/Q'];
 }
 
-/** Who runs this process, as `icacls` understands it. */
+/** Returns the current user in the form that `icacls` expects. */
 export function windowsUser(environment: Readonly<Record<string, string | undefined>>, name: string): string {
   const domain = environment['USERDOMAIN'];
   return domain === undefined || domain === '' ? name : `${domain}\\${name}`;
 }
 
-/** Takes a directory from everybody but this user; rejects with the system's error. */
+/** Restricts a directory to the current user. Rejects with the system error. */
 export async function ownDirectory(directory: string): Promise<void> {
   if (process.platform !== 'win32') {
     await tighten(directory, OWN_DIRECTORY);
@@ -34,7 +34,7 @@ export async function ownDirectory(directory: string): Promise<void> {
   await promisify(execFile)(icacls, accessArguments(directory, user), { windowsHide: true, timeout: 10_000 });
 }
 
-/** Takes a file from everybody but this user; on Windows its directory's list does that. */
+/** Restricts a file to the current user. On Windows the directory's ACL already does. */
 export async function ownFile(path: string): Promise<void> {
   if (process.platform !== 'win32') await tighten(path, SECRET_MODE);
 }

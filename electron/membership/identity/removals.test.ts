@@ -9,7 +9,7 @@ import type { Believed } from './trust.ts';
 const keyOf = (id: string) => id.repeat(43);
 const ROW = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: null, boot: null };
 
-/** A letter is a workstation, or an authority. */
+/** Each letter stands for one workstation or CA. */
 const roster = (members: string, removed: string, authorities: string): Believed => ({
   members: Array.from(members, (id) => ({ ...ROW, id, name: id, key: keyOf(id) })),
   tombstones: Array.from(removed, (id) => ({ id, name: id, key: keyOf(id), why: 'removed', at: 0 })),
@@ -33,7 +33,7 @@ const told = ({ members, tombstones, authorities }: Believed) => ({
 
 const open = (store: KeyStore) => Removals.open(store, (cause) => expect.unreachable(String(cause)));
 
-/** A workstation that is started anew after its log has told these. */
+/** Applies the rosters, then reopens the cache as after a restart. */
 async function restartedAfter(...rosters: readonly Believed[]) {
   const store = createKeyStore(await emptyPlace());
   const before = await open(store);
@@ -45,13 +45,13 @@ async function restartedAfter(...rosters: readonly Believed[]) {
 const FOUNDED = roster('ab', '', 'X');
 const PAST = [FOUNDED, roster('abc', '', 'X'), roster('ac', 'b', 'X'), roster('ac', 'b', 'XY')];
 
-it('keeps nothing in a shop from which nobody was removed', async () => {
+it("stores nothing if no member was ever removed", async () => {
   const { store, removals } = await restartedAfter(FOUNDED, roster('abc', '', 'X'));
   expect(await store.readRemovals()).toBeNull();
   expect(removals.believed(FOUNDED)).toBe(FOUNDED);
 });
 
-it('knows all through the past who was removed, who stayed, and the newest authority, and writes none of that again', async () => {
+it("keeps revocations, members and the newest CA during log replay, without rewriting the file", async () => {
   const { store, removals } = await restartedAfter(...PAST);
   const write = vi.spyOn(store, 'writeRemovals');
   for (const past of PAST) {
@@ -64,7 +64,7 @@ it('knows all through the past who was removed, who stayed, and the newest autho
   expect(write).not.toHaveBeenCalled();
 });
 
-it('follows the log beyond what it knew', async () => {
+it("follows the log once it passes the cached state", async () => {
   const { removals } = await restartedAfter(...PAST);
   expect(told(removals.believed(roster('acd', 'b', 'XY'))).members).toBe('acd');
   const later = roster('ad', 'bc', 'XY');
@@ -74,7 +74,7 @@ it('follows the log beyond what it knew', async () => {
   await removals.written();
 });
 
-it('follows a log that went another way, or nobody who is let in by its authority would be believed', async () => {
+it("follows a diverged log, so that members admitted under its CA are trusted", async () => {
   const { store, removals } = await restartedAfter(...PAST, roster('a', 'bc', 'XYZ'));
   const other = roster('ac', 'b', 'XQ');
   removals.note(other);
@@ -82,7 +82,7 @@ it('follows a log that went another way, or nobody who is let in by its authorit
   expect(told((await open(store)).believed(other))).toEqual(told(other));
 });
 
-it('says so when a write fails, and tries again with the next roster', async () => {
+it("reports a failed write and retries on the next update", async () => {
   const store = createKeyStore(await emptyPlace());
   const [full, failed] = [new Error('the disk is full'), vi.fn()];
   vi.spyOn(store, 'writeRemovals').mockRejectedValueOnce(full);
@@ -103,7 +103,7 @@ async function storeWith(text: string): Promise<KeyStore> {
   return store;
 }
 
-it('says so when its file is damaged, and has the log fill it anew', async () => {
+it("reports a corrupt file and rebuilds it from the log", async () => {
   const [store, failed] = [await storeWith('{"format":1}'), vi.fn()];
   const removals = await Removals.open(store, failed);
   expect(String(failed.mock.lastCall)).toMatch(/removals\.json is damaged/);
@@ -112,6 +112,6 @@ it('says so when its file is damaged, and has the log fill it anew', async () =>
   expect(told((await open(store)).believed(FOUNDED)).removed).toBe('b');
 });
 
-it('refuses the file of a newer program', async () => {
+it("rejects a file from a newer version", async () => {
   await expect(open(await storeWith('{"format":2}'))).rejects.toThrow(NewerIdentityError);
 });

@@ -1,7 +1,8 @@
 /**
- * A removal that a workstation has heard of holds from then on. Its log alone cannot see to that: links listen while it is gone
- * through, at every start and after the records were put aside, and it tells the shop's past first, in which the removed belong
- * and the key that they took along signs. So the newest removals are kept beside the workstation's identity, too.
+ * Makes revocations permanent from the moment a node learns of them. The log alone is not enough: the
+ * transport listens during replay (at every start and after a resync), and early entries still trust removed
+ * members and the CA key that they hold. The latest revocations are therefore also stored with the node's
+ * identity.
  */
 import { memberOf } from '../roster/roster.ts';
 import { type KeyStore, NewerIdentityError } from './key-store.ts';
@@ -12,7 +13,7 @@ type Store = Pick<KeyStore, 'readRemovals' | 'writeRemovals'>;
 export class Removals {
   readonly #store: Store;
   readonly #failed: (cause: unknown) => void;
-  /** The roster as of the newest removal or authority; null: nobody was ever removed. */
+  /** The roster as of the latest removal or CA rotation, or null if no member was ever removed. */
   #newest: Believed | null;
   #onDisk: Believed | null;
   #writing: Promise<void> = Promise.resolve();
@@ -26,8 +27,8 @@ export class Removals {
 
   /**
    * Rejects with NewerIdentityError.
-   * @param failed told of a file that cannot be read, which the log then fills anew, and of a write that failed, which is tried
-   * again with the next `note`
+   * @param onError called for an unreadable file, which is then rebuilt from the log, and for a failed write,
+   * which the next `update` retries
    */
   static async open(store: Store, failed: (cause: unknown) => void): Promise<Removals> {
     const kept = await store.readRemovals().catch((cause: unknown) => {
@@ -38,23 +39,23 @@ export class Removals {
     return new Removals(store, kept, failed);
   }
 
-  /** What links are judged by while that is the roster in force. */
+  /** Returns the state to verify peers against while `roster` is current. */
   believed(roster: Believed): Believed {
     const newest = this.#newest;
     if (newest === null || !leadsTo(roster, newest)) return roster;
-    // The log's word on a member counts; those of them that are gone have their tombstones.
+    // The log's version of a member wins. Removed members are still blocked by their tombstones.
     const others = newest.members.filter(({ id }) => memberOf(roster, id) === null);
     return { ...newest, members: [...roster.members, ...others] };
   }
 
-  /** That roster is in force now. Never throws. */
+  /** Records the current roster. Never throws. */
   note(roster: Believed): void {
     const isNews = this.#newest === null ? roster.tombstones.length > 0 : !leadsTo(roster, this.#newest);
     if (isNews) this.#newest = roster;
     if (this.#newest !== this.#onDisk) this.#writing = this.#writing.then(() => this.#write());
   }
 
-  /** Resolves when nothing is being written any more. */
+  /** Resolves once pending writes have finished. */
   written(): Promise<void> {
     return this.#writing;
   }
@@ -72,8 +73,8 @@ export class Removals {
 }
 
 /**
- * Whether the later roster has all removals and authorities of the earlier one. Where a log went another way, as that of a lone
- * workstation may whose disk was damaged, the log decides.
+ * Whether `later` has all the removals and CAs of `earlier`. If the log has diverged, as it can on a lone
+ * workstation with a damaged disk, the log wins.
  */
 function leadsTo(earlier: Believed, later: Believed): boolean {
   return (

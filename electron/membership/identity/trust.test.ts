@@ -28,23 +28,23 @@ const codeOf = (hello: Parameters<typeof judgeLink>[4], now = roster, of = ids) 
   return verdict.ok ? verdict.node : verdict.code;
 };
 
-it('a member speaks under its newest boot and later ones', () => {
+it("accepts a member with its latest boot or a later one", () => {
   expect(codeOf(boot(3, 'third'))).toBe('b');
   expect(codeOf(boot(4, 'fourth'))).toBe('b');
   expect(codeOf(null)).toBe('b');
 });
 
-it('an older boot, or the same under another nonce, is a copy’s', () => {
+it("rejects an older boot, or the same counter with another nonce, as a clone", () => {
   expect(codeOf(boot(2, 'second'))).toBe('copy');
   expect(codeOf(boot(3, 'another'))).toBe('copy');
 });
 
-it('the removed are told so, also by a roster that knows them no more but for that', () => {
+it("rejects a removed node from its tombstone alone", () => {
   const tombstone = { id: 'b', name: 'B', key: 'k'.repeat(43), why: 'removed' as const, at: 0 };
   expect(codeOf(boot(3, 'third'), { ...roster, members: [], tombstones: [tombstone] })).toBe('removed');
 });
 
-it('another shop and another line of this one are told so, and strangers nothing', () => {
+it("reports another shop or epoch, but gives unknown peers no reason", () => {
   expect(codeOf(null, roster, { ...ids, clusterId: 'cluster-2' })).toBe('otherShop');
   expect(codeOf(null, roster, { ...ids, epoch: 1 })).toBe('otherShop');
   expect(codeOf(null, { ...roster, authorities: [] })).toBe('refused');

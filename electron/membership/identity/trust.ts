@@ -1,4 +1,4 @@
-/** Who may speak on a link, by what the roster says now. */
+/** Authorises peer connections against the current roster. */
 import { isCopy } from '../../links/boot.ts';
 import type { Hello, RefusalCode, Verdict } from '../../links/types.ts';
 import { memberOf } from '../roster/roster.ts';
@@ -7,7 +7,7 @@ import { judgePeer, type PeerRefusal, type Trust } from './judge.ts';
 
 export type ShopIds = Readonly<{ clusterId: string; epoch: number }>;
 
-/** What of a roster decides who is believed. */
+/** The parts of the roster that determine which peers are trusted. */
 export type Believed = Pick<Roster, 'members' | 'tombstones' | 'authorities'>;
 
 export function trustOf({ members, tombstones, authorities }: Believed, ids: ShopIds): Trust {
@@ -20,8 +20,8 @@ export function trustOf({ members, tombstones, authorities }: Believed, ids: Sho
 }
 
 /**
- * Judges one end of a link: its certificate, and whether its boot is that of a copied disk. See `Judge`.
- * @param hello null: it said nothing of itself, so only the certificate counts
+ * Verifies a peer's certificate and checks that its boot is not a clone's. See `PeerVerifier`.
+ * @param hello null to check only the certificate
  */
 export function judgeLink(
   roster: Believed,

@@ -1,4 +1,4 @@
-/** The authority's key at rest: AES-256-GCM under a key that follows from the node's own private key. */
+/** Encrypts CA keys at rest with AES-256-GCM, using a key derived from the node's private key. */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 
 const CIPHER = 'aes-256-gcm';
@@ -6,9 +6,9 @@ const IV_BYTES = 12;
 const TAG_BYTES = 16;
 
 /**
- * @param secret PKCS8 of the authority, base64
- * @param nodeKey PKCS8 of the node, base64
- * @param label what it is, so that one thing wrapped cannot stand for another
+ * @param secret the CA key, base64 PKCS8
+ * @param nodeKey the node key, base64 PKCS8
+ * @param label associated data, so that one wrapped key cannot be substituted for another
  */
 export function wrap(secret: string, nodeKey: string, label: string): string {
   const iv = randomBytes(IV_BYTES);
@@ -17,7 +17,7 @@ export function wrap(secret: string, nodeKey: string, label: string): string {
   return Buffer.concat([iv, sealed, cipher.getAuthTag()]).toString('base64');
 }
 
-/** What `wrap` was given; throws where it was another key, another label, or the bytes changed. */
+/** Reverses `wrap`. Throws if the key or label is wrong or the data was modified. */
 export function unwrap(wrapped: string, nodeKey: string, label: string): string {
   const bytes = Buffer.from(wrapped, 'base64');
   if (bytes.length <= IV_BYTES + TAG_BYTES) throw new RangeError('too short to hold a key');

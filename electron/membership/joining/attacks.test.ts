@@ -1,4 +1,4 @@
-/** What somebody on the LAN may try who is not let in: in the middle, afterwards, or with garbage. */
+/** Tests the join protocol against a man in the middle, replays and malformed input. */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -13,25 +13,25 @@ const digits: Claim = { way: 'digits', clusterId: null };
 const drawn = (text: string) => createHash('sha256').update(text).digest('base64url');
 
 let shop: TestShop;
-/** Somebody with keys and an authority of its own. */
+/** An attacker with its own keys and CA. */
 let mallory: TestShop;
 beforeAll(async () => {
   [shop, mallory] = await Promise.all([TestShop.create(), TestShop.create()]);
 });
 
-/** What each side sees of keys, with somebody in the middle. */
+/** The keys that each side sees with a man in the middle. */
 const seenByNewcomer = { newcomer: drawn('newcomer'), member: drawn('mallory as a member') };
 const seenByMember = { newcomer: drawn('mallory as a newcomer'), member: drawn('member') };
 
-/** Of what was said, the last frame of that kind. */
+/** Returns the last frame of the given type. */
 function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extract<Frame, { type: T }> {
   const found = frames.findLast((frame): frame is Extract<Frame, { type: T }> => frame.type === type);
   if (found === undefined) throw new Error(`no ${type}`);
   return found;
 }
 
-describe('a machine in the middle', () => {
-  it('that passes on what both say is found out by the newcomer, who says no more', () => {
+describe("a man in the middle", () => {
+  it("that relays frames is detected by the joiner, which aborts", () => {
     for (const claim of [digits, shop.invite()]) {
       const one = new Talk(
         shop.host({ keys: seenByMember }),
@@ -42,7 +42,7 @@ describe('a machine in the middle', () => {
     }
   });
 
-  it('that poses as the shop does not get the proof of a secret', () => {
+  it("that impersonates the shop never receives the proof of a secret", () => {
     const invitation = shop.invite();
     const posing = { ...mallory.host({ keys: seenByNewcomer }), ...shop.terms() };
     const one = new Talk(posing, shop.candidate(invitation, { keys: seenByNewcomer })).start();
@@ -50,7 +50,7 @@ describe('a machine in the middle', () => {
     expect(one.sent.map(({ frame }) => frame.type)).not.toContain('proof');
   });
 
-  /** Poses as the shop to the newcomer and as the newcomer to the shop; both sides show digits. */
+  /** Impersonates each side to the other and returns the digits that each displays. */
   function inBetween(seed: number): { newcomer: string; member: string } {
     const terms = { clusterId: 'the-shop', member: 'CNC-PC' };
     const own = (who: string) => ({ nonce: drawn(`nonce ${who} ${seed}`), opening: drawn(`${who} ${seed}`) });
@@ -65,26 +65,26 @@ describe('a machine in the middle', () => {
     return { newcomer: toNewcomer.candidate.digits!, member: toMember.host.digits! };
   }
 
-  it('makes the digits differ, and hits no place of them more often than by chance', () => {
+  it("causes different digits, which match per position only by chance", () => {
     let places = 0;
     const runs = 300;
-    // Fixed draws: the same figures in every run of this test.
+    // Fixed seeds keep the test deterministic.
     for (let seed = 0; seed < runs; seed++) {
       const { newcomer, member } = inBetween(seed);
       expect(newcomer).not.toBe(member);
       places += Array.from(newcomer).filter((digit, at) => digit === member[at]).length;
     }
-    // One in ten of 1,800: 180, with a standard deviation of 12.7.
+    // Expect a tenth of 1,800 positions: 180, with a standard deviation of 12.7.
     expect(Math.abs(places - 180)).toBeLessThan(3 * 12.7);
   });
 
-  it('cannot choose its opening once it has seen the other one', () => {
+  it("cannot change its opening after seeing the other one", () => {
     const candidate = new CandidateSide(shop.candidate(digits));
     const host = new HostSide(shop.host());
     const terms = host.take(received(candidate.take({ type: 'start' })[0]));
     const theirs = candidate.take(received(terms[0]));
     const ours = host.take(received(theirs[0]));
-    // Each waits for the opening of what it has a commitment to; every other one is refused.
+    // Each side now accepts only the opening that matches the commitment.
     candidate.take(received(ours[0]));
     const [waitingNewcomer, waitingMember] = [candidate.state, host.state];
     expect([waitingNewcomer.at, waitingMember.at]).toEqual(['opened', 'committed']);
@@ -101,7 +101,7 @@ describe('a machine in the middle', () => {
     );
   });
 
-  it('cannot answer one with its own commitment and opening', () => {
+  it("cannot reflect a commitment and opening back to their sender", () => {
     const candidate = new CandidateSide(shop.candidate(digits));
     const host = new HostSide(shop.host());
     const terms = host.take(received(candidate.take({ type: 'start' })[0]));
@@ -120,8 +120,8 @@ describe('a machine in the middle', () => {
   const shopHello = () => new CandidateSide(shop.candidate(digits)).take({ type: 'start' })[0];
 });
 
-describe('what was said before', () => {
-  it('lets nobody in again', async () => {
+describe("a replayed handshake", () => {
+  it("is not admitted", async () => {
     const invitation = shop.invite();
     const heard = new Talk(shop.host(), shop.candidate(invitation)).start();
     const [admission] = heard.host.admissions;
@@ -133,12 +133,12 @@ describe('what was said before', () => {
     expect(again.refusal).toBe('wrong');
   });
 
-  it('is no proof on a connection with another member, or from another machine', () => {
+  it("fails with another member or from another machine", () => {
     const invitation = shop.invite();
     const context = shop.host();
     const heard = new Talk(context, shop.candidate(invitation)).start();
     const said = heard.sent.flatMap(({ by, frame }) => (by === 'candidate' ? [frame] : []));
-    // Even where the member would draw the same nonce.
+    // Even if the member generated the same nonce.
     for (const keys of [seenByMember, { ...context.keys, member: drawn('other') }]) {
       const other = new HostSide({ ...context, keys });
       for (const frame of said) other.take(received(frame));
@@ -146,7 +146,7 @@ describe('what was said before', () => {
     }
   });
 
-  it('makes nobody take its sender for the shop', () => {
+  it("cannot impersonate the shop", () => {
     const invitation = shop.invite();
     const heard = new Talk(shop.host(), shop.candidate(invitation)).start();
     const terms = last(
@@ -161,7 +161,7 @@ describe('what was said before', () => {
   });
 });
 
-/** Frames of honest connections, of this newcomer with this shop and of others: to be sent at the wrong time. */
+/** Valid frames from several handshakes, to be sent out of context. */
 async function honestFrames(): Promise<Frame[]> {
   const invitation = shop.invite();
   const talks = [
@@ -178,13 +178,13 @@ async function honestFrames(): Promise<Frame[]> {
   ];
 }
 
-describe('frames in any order, twice, foreign, or garbage', () => {
+describe("reordered, duplicated, foreign and malformed frames", () => {
   let pool: Frame[];
   beforeAll(async () => {
     pool = await honestFrames();
   });
 
-  /** Any frame, of this connection or another, damaged or not, or something else altogether. */
+  /** A frame from this or another connection, possibly corrupted, or any JSON value. */
   const wild = (own: readonly Frame[]) =>
     fc.oneof(
       { weight: 4, arbitrary: fc.nat().map((n): unknown => pool[n % pool.length]) },
@@ -195,7 +195,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
       fc.jsonValue() as fc.Arbitrary<unknown>,
     );
 
-  /** An honest connection as it was, with the inputs that each side had. */
+  /** Runs a valid handshake and returns the frames that each side received. */
   function honest(host: HostContext, candidate: CandidateContext) {
     const one = new Talk(host, candidate).start();
     const [toHost, toCandidate] = (['candidate', 'host'] as const).map((side) =>
@@ -204,7 +204,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
     return { toHost: toHost!, toCandidate: toCandidate! };
   }
 
-  it('never make a member ask for an admission that its people have not agreed to, or twice', () => {
+  it("never cause an admission without consent, or a second one", () => {
     const context = shop.host();
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
@@ -230,7 +230,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
             host.take(one);
             if (before.at === 'ended') expect(host.state).toBe(before);
           }
-          // A proof of this very connection counts whenever it comes where it belongs; no other does.
+          // Only a proof for this connection, sent in the right state, is accepted.
           const isAsked = host.admissions.length > 0;
           expect(host.admissions.length).toBeLessThanOrEqual(1);
           if (claim.way === 'digits' && isAsked) {
@@ -252,7 +252,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
     }
   });
 
-  it('never make a newcomer take anything before it has agreed, or give its proof to others', () => {
+  it("never make a joiner save an unconfirmed grant or leak its proof", () => {
     const invitation = shop.invite();
     for (const claim of [digits, invitation]) {
       const context = shop.candidate(claim);
@@ -279,7 +279,7 @@ describe('frames in any order, twice, foreign, or garbage', () => {
             candidate.take(one);
             if (before.at === 'ended') expect(candidate.state).toBe(before);
           }
-          // Nobody confirmed.
+          // The user never confirmed.
           if (claim.way === 'digits') expect(candidate.saves).toEqual([]);
           expect(candidate.saves.length).toBeLessThanOrEqual(1);
           const proofs = candidate.effects.filter(
@@ -297,8 +297,8 @@ describe('frames in any order, twice, foreign, or garbage', () => {
     }
   });
 
-  it('reach the deep states in these runs', () => {
-    // Otherwise the two above would say little.
+  it("reach the late protocol states", () => {
+    // Otherwise the two properties above would be vacuous.
     const { toHost, toCandidate } = honest(shop.host(), shop.candidate(digits));
     expect(toHost.map(({ type }) => type)).toEqual(['hello', 'commitment', 'opening']);
     expect(toCandidate.map(({ type }) => type)).toEqual(['terms', 'commitment', 'opening']);

@@ -22,8 +22,8 @@ const times = (
 ): Attempts =>
   Array.from({ length: count }).reduce<Attempts>((before, _, n) => tried(before, way, source(n), now), from);
 
-describe('tries', () => {
-  it('are five, then one has to wait a minute', () => {
+describe("join attempt backoff", () => {
+  it("allows five attempts, then requires a one-minute wait", () => {
     expect(
       waitFor(
         times(FREE_TRIES - 1, 'digits', () => '10.0.0.1'),
@@ -38,7 +38,7 @@ describe('tries', () => {
     expect(waitFor(five, 'digits', '10.0.0.1', FIRST_WAIT_MS)).toBe(0);
   });
 
-  it('cost twice the time with each one more, up to an hour', () => {
+  it("doubles the wait with each further attempt, up to an hour", () => {
     const waits = [];
     let attempts = times(FREE_TRIES, 'digits', () => 'a');
     for (let now = 0, n = 0; n < 9; n++) {
@@ -49,12 +49,12 @@ describe('tries', () => {
     expect(waits).toEqual([1, 2, 4, 8, 16, 32, 60, 60, 60]);
   });
 
-  it('at digits count for the whole workstation, wherever they come from', () => {
+  it("counts digit attempts across all sources", () => {
     const five = times(FREE_TRIES, 'digits', (n) => `10.0.0.${n}`);
     expect(waitFor(five, 'digits', '10.0.0.99', 0)).toBe(FIRST_WAIT_MS);
   });
 
-  it('with a secret count for who makes them, and keep nobody else out', () => {
+  it("counts secret attempts per source", () => {
     const flood = times(100, 'secret', () => '10.0.0.1');
     expect(waitFor(flood, 'secret', '10.0.0.1', 0)).toBe(LONGEST_WAIT_MS);
     expect(waitFor(flood, 'secret', '::ffff:10.0.0.1', 0)).toBe(LONGEST_WAIT_MS);
@@ -62,7 +62,7 @@ describe('tries', () => {
     expect(waitFor(flood, 'digits', '10.0.0.2', 0)).toBe(0);
   });
 
-  it('are forgotten where somebody gets in, and otherwise after two quiet hours', () => {
+  it("resets after a success or two hours without failures", () => {
     const five = times(FREE_TRIES, 'digits', () => 'a');
     expect(waitFor(succeeded(five, 'digits', 'a'), 'digits', 'a', 0)).toBe(0);
     const later = 2 * LONGEST_WAIT_MS + 1;
@@ -70,7 +70,7 @@ describe('tries', () => {
     expect(waitFor(once, 'digits', 'a', later)).toBe(0);
   });
 
-  it('of others stay where somebody gets in by a secret', () => {
+  it("does not reset other sources after a success with a secret", () => {
     const both = tried(
       times(FREE_TRIES, 'secret', () => 'a'),
       'secret',
@@ -80,7 +80,7 @@ describe('tries', () => {
     expect(waitFor(succeeded(both, 'secret', 'b'), 'secret', 'a', 0)).toBe(FIRST_WAIT_MS);
   });
 
-  it('at digits are never more than a few dozen in a day, whatever the schedule and the sources', () => {
+  it("allows only a few dozen digit attempts a day, for any schedule and sources", () => {
     const schedule = fc.array(
       fc.record({ pause: fc.integer({ min: 0, max: 600_000 }), source: fc.integer({ min: 0, max: 50 }) }),
       { minLength: 1_000, maxLength: 2_000 },
@@ -103,7 +103,7 @@ describe('tries', () => {
     );
   });
 
-  it('are remembered of a bounded number of sources', () => {
+  it("tracks a bounded number of sources", () => {
     expect(times(3_000, 'secret', (n) => String(n)).sources.size).toBe(1_024);
   });
 });

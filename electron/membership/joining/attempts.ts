@@ -1,40 +1,44 @@
 /**
- * Slows down whoever guesses.
+ * Exponential backoff for join attempts.
  *
- * Digits give a guess one chance in a million. A try at them counts as failed until it has succeeded, so that many at
- * once are no way around; and for this workstation in total, too: otherwise many machines would have many guesses.
- * A secret cannot be guessed, so that what counts are wrong ones, by source alone: a flood of them keeps out nobody
- * who comes from elsewhere with a key file, and many who come with a good one do not keep out each other.
+ * A guess at the digits succeeds one time in a million. Each attempt counts as failed until it succeeds, so
+ * parallel attempts gain nothing, and it also counts globally, so extra machines gain nothing.
+ *
+ * Secrets cannot be guessed, so only wrong ones count, and only per source. A flood then blocks no other
+ * address, and valid joiners never block each other.
  */
-/** How somebody shows that the shop agrees. */
+/** How a joiner is authorised. */
 export type Way = 'digits' | 'secret';
 
-/** Failed tries before the first wait. */
+/** Failures before the first wait. */
 export const FREE_TRIES = 5;
 export const FIRST_WAIT_MS = 60_000;
 export const LONGEST_WAIT_MS = 3_600_000;
-/** Without another failure for so long, all is forgotten. */
+/** The count resets after this long without a failure. */
 const MEMORY_MS = 2 * LONGEST_WAIT_MS;
-/** Sources that are remembered; of more, the one heard longest ago is forgotten. */
+/** Beyond this, the least recently seen source is evicted. */
 const MAX_SOURCES = 1_024;
 
 type Record = Readonly<{ failures: number; last: number }>;
 
 export type Attempts = Readonly<{
   total: Record | null;
-  /** By address; the one heard last stands last. */
+  /** By method and address, most recently seen last. */
   sources: ReadonlyMap<string, Record>;
 }>;
 
 export const NO_ATTEMPTS: Attempts = { total: null, sources: new Map() };
 
-/** Milliseconds until somebody from there may try that; 0: at once. `now`: a clock that never goes back. */
+/**
+ * Returns the ms until the source may try again, or 0.
+ * @param now monotonic time in ms
+ */
 export function waitFor({ total, sources }: Attempts, way: Way, source: string, now: number): number {
   const bySource = waitOf(sources.get(keyOf(way, source)) ?? null, now);
   return way === 'digits' ? Math.max(bySource, waitOf(total, now)) : bySource;
 }
 
-/** One more from there: failed, unless it `succeeded` later. */
+/** Records an attempt, which counts as failed until `recordSuccess`. */
 export function tried({ total, sources }: Attempts, way: Way, source: string, now: number): Attempts {
   const key = keyOf(way, source);
   const kept = [...sources].filter(([other]) => other !== key).slice(1 - MAX_SOURCES);
@@ -44,7 +48,7 @@ export function tried({ total, sources }: Attempts, way: Way, source: string, no
   };
 }
 
-/** Whoever was let in did not guess, and the members saw to it: it all begins anew, but for other sources. */
+/** Resets the source's count and, for digits, the global one. Other sources keep theirs. */
 export function succeeded({ total, sources }: Attempts, way: Way, source: string): Attempts {
   const key = keyOf(way, source);
   return {
@@ -53,7 +57,7 @@ export function succeeded({ total, sources }: Attempts, way: Way, source: string
   };
 }
 
-/** After five, and after each one more, twice as long as before. */
+/** The wait starts at the fifth failure and doubles with each further one. */
 function waitOf(record: Record | null, now: number): number {
   if (record === null || record.failures < FREE_TRIES) return 0;
   const wait = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (record.failures - FREE_TRIES));
@@ -65,7 +69,7 @@ function failed(record: Record | null, now: number): Record {
   return { failures: isFresh ? 1 : record.failures + 1, last: now };
 }
 
-/** An IPv4 address may come written as IPv6. */
+/** Treats an IPv4-mapped IPv6 address as IPv4. */
 function keyOf(way: Way, source: string): string {
   return `${way} ${source.replace(/^::ffff:/i, '')}`;
 }

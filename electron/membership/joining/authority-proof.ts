@@ -1,7 +1,7 @@
 /**
- * How a member shows a newcomer that it belongs to the shop: it signs the connection with the key of the shop's
- * newest authority. Its own certificate would not do: it may be from before a removal, and of those only members know
- * which count. Whoever was removed does not have the newest key.
+ * A member authenticates itself to a joiner by signing the transcript with the newest CA key, which removed
+ * members do not have. Its own certificate is not enough: it may predate a removal, and only members know
+ * which such certificates are still valid.
  */
 import { createPrivateKey, sign, verify, X509Certificate } from 'node:crypto';
 import { fingerprintOf } from '../identity/fingerprint.ts';
@@ -9,7 +9,10 @@ import { isAnchoredBy } from './anchor.ts';
 
 const FORMAT = 'ieee-p1363';
 
-/** `privateKey`: PKCS #8, base64. Throws on what is no key. */
+/**
+ * Throws if the key is invalid.
+ * @param privateKey PKCS #8, base64
+ */
 export function signAsAuthority(privateKey: string, transcript: Uint8Array): string {
   const key = createPrivateKey({ key: Buffer.from(privateKey, 'base64'), format: 'der', type: 'pkcs8' });
   return sign('sha256', transcript, { key, dsaEncoding: FORMAT }).toString('base64url');
@@ -23,8 +26,8 @@ export type AuthorityClaim = Readonly<{
 }>;
 
 /**
- * Whether the newest of these authorities signed that, and each is vouched for by the one before: from the anchored
- * one on, or from the first that is shown where there is no anchor. Garbage never throws.
+ * Checks that the newest CA signed the transcript and that the chain is valid from the anchor, or from its
+ * first certificate if there is no anchor. Never throws.
  */
 export function judgeAuthority(
   { authorities, transcript, proof }: AuthorityClaim,
@@ -46,7 +49,7 @@ export function judgeAuthority(
   }
 }
 
-/** Whether the line leads on from an authority that is known: through it, signature by signature. */
+/** Whether the chain contains `known` and is validly signed from there on. */
 export function leadsOnFrom(known: string, authorities: readonly string[]): boolean {
   try {
     const line = authorities.map((text) => parse(text).certificate);

@@ -1,10 +1,10 @@
 /**
- * Crockford's base 32 (https://www.crockford.com/base32.html): for texts that people read out, type and paste. Case
- * does not matter, O is 0, I and L are 1, and U does not occur.
+ * Crockford's base 32 (https://www.crockford.com/base32.html), for text that people read out, type or paste.
+ * It is case-insensitive, reads O as 0 and I and L as 1, and has no U.
  */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
-/** Each character that has a meaning. No `toUpperCase`: it would give letters of other alphabets one too. */
+/** Lists both cases explicitly, because `toUpperCase` maps some non-ASCII letters to ASCII. */
 const VALUES: ReadonlyMap<string, number> = new Map([
   ...Array.from(ALPHABET).flatMap((letter, value): [string, number][] => [
     [letter, value],
@@ -29,7 +29,7 @@ export function encodeBase32(bytes: Uint8Array): string {
   return bits === 0 ? text : text + ALPHABET.charAt((held << (5 - bits)) & 31);
 }
 
-/** What stands for those bytes; null where a character has no meaning. Bits that fill no byte are in `rest`. */
+/** Returns null if a character is invalid. `rest` holds the trailing bits that do not fill a byte. */
 export function decodeBase32(text: string): { bytes: Uint8Array; rest: number } | null {
   const bytes: number[] = [];
   let bits = 0;
@@ -47,7 +47,7 @@ export function decodeBase32(text: string): { bytes: Uint8Array; rest: number } 
   return { bytes: Uint8Array.from(bytes), rest: held };
 }
 
-/** How many characters so many bytes take. */
+/** Returns the encoded length of this many bytes. */
 export function base32Length(bytes: number): number {
   return Math.ceil((bytes * 8) / 5);
 }

@@ -1,7 +1,7 @@
 /**
- * The newcomer's side of one connection with a member. Pure, as `host.ts` is. What it never does: prove its secret to
- * anybody but the shop of its invitation, or take anything from a member before it has checked that one by
- * fingerprint, or its user has by digits.
+ * The joiner's side of the join protocol, as a pure state machine like `host.ts`. It proves its secret only
+ * to the shop that issued the invitation, and accepts a grant only after authenticating the member, by
+ * fingerprint or by the user's comparison of the digits.
  */
 import type { Address } from '../../links/types.ts';
 import { judgeAuthority } from './authority-proof.ts';
@@ -23,11 +23,11 @@ import type { Refusal, RefusalCode } from './refusal.ts';
 import { prove } from './secrets.ts';
 import { type Binding, transcriptOf } from './transcript.ts';
 
-/** By what it wants in. */
+/** How the joiner asks to be admitted. */
 export type Claim =
-  /** `clusterId`: the shop that was chosen; null: whoever answers at an address. */
+  /** `clusterId`: the selected shop, or null to accept any shop at the address. */
   | Readonly<{ way: 'digits'; clusterId: string | null }>
-  /** An invitation or a key file; only the latter knows the shop's id. `authority`: see `anchor.ts`. */
+  /** An invitation or a key file; only a key file has the shop's ID. `authority`: see `trust-anchor.ts`. */
   | Readonly<{ way: 'secret'; clusterId: string | null; authority: string; id: string; secret: Uint8Array }>;
 
 export type CandidateContext = Readonly<{
@@ -38,7 +38,7 @@ export type CandidateContext = Readonly<{
   /** Fingerprints of the keys at both ends of this connection. */
   keys: Readonly<{ newcomer: string; member: string }>;
   claim: Claim;
-  /** 256 random bits each, base64url, drawn for this connection. */
+  /** 256 random bits each, base64url, generated for this connection. */
   nonce: string;
   opening: string;
 }>;
@@ -47,11 +47,11 @@ export type CandidateInput =
   | Readonly<{ type: 'start' }>
   | Readonly<{ type: 'frame'; frame: Frame }>
   | Readonly<{ type: 'unreadable'; code: RefusalCode }>
-  /** Its user: the digits are the same on both screens, or they are not, or never mind. */
+  /** User input: the digits match, they differ, or the user cancels. */
   | Readonly<{ type: 'confirm' }>
   | Readonly<{ type: 'differ' }>
   | Readonly<{ type: 'cancel' }>
-  /** What was handed over is on disk, or cannot be. */
+  /** Result of persisting the grant. */
   | Readonly<{ type: 'saved' }>
   | Readonly<{ type: 'notSaved' }>
   | Readonly<{ type: 'timeout' }>
@@ -71,7 +71,7 @@ export type CandidateState =
   | (Readonly<{ at: 'committed' }> & Bound)
   | (Readonly<{ at: 'opened'; commitment: string }> & Bound)
   | Readonly<{ at: 'comparing'; terms: Terms; digits: string }>
-  /** As far as this side is concerned, it may come in; after that the parts of the grant. */
+  /** The joiner has done its part and is waiting for the grant. */
   | Readonly<{ at: 'waiting'; terms: Terms; digits: string | null }>
   | Readonly<{ at: 'receiving'; terms: Terms; parts: readonly Uint8Array[]; of: number }>
   | Readonly<{ at: 'saving'; terms: Terms; grant: Grant }>
@@ -81,13 +81,13 @@ export type CandidateStep = Readonly<{ state: CandidateState; effects: readonly 
 
 export const CANDIDATE_START: CandidateState = { at: 'start' };
 
-/** How long a state may last, ms, from when it is entered; null: for as long as this side's disk takes, or it is over. */
+/** Returns the state's timeout in ms from entering it, or null while saving and after the end. */
 export function candidateDeadline(state: CandidateState): number | null {
   switch (state.at) {
     case 'saving':
     case 'ended':
       return null;
-    // Longer than the member, so that it is the one that says so.
+    // Longer than the member's timeout, so that the member reports it.
     case 'comparing':
       return COMPARE_MS + STEP_MS;
     case 'waiting':
@@ -127,7 +127,7 @@ export function stepCandidate(
   }
 }
 
-/** It is a member, whatever happens to the connection; all that counts now is this side's disk. */
+/** The node is already a member, whatever happens to the connection. Only the result of saving matters. */
 function whileSaving(state: Extract<CandidateState, { at: 'saving' }>, input: CandidateInput): CandidateStep {
   if (input.type === 'notSaved') return refuse({ code: 'notSaved' });
   if (input.type !== 'saved') return { state, effects: [] };

@@ -1,14 +1,14 @@
-/** The key in a certificate that TLS was spoken with, which is all that counts of it here. */
+/** Extracts the public key from a TLS certificate. The join protocol ignores all other fields. */
 import { X509Certificate } from 'node:crypto';
 import { fingerprintOf } from '../identity/fingerprint.ts';
 
-/** Its fingerprint; null for what is no certificate (DER). */
+/** Returns the fingerprint of a DER certificate's key, or null if the certificate is invalid. */
 export function keyOfCertificate(certificate: Uint8Array): string | null {
   const publicKey = publicKeyIn(certificate);
   return publicKey === null ? null : fingerprintOf(publicKey);
 }
 
-/** The key itself, SPKI; null for what is no certificate (DER). */
+/** Returns a DER certificate's key as SPKI, or null if the certificate is invalid. */
 export function publicKeyIn(certificate: Uint8Array): Buffer | null {
   try {
     const { publicKey } = new X509Certificate(certificate);

@@ -1,4 +1,4 @@
-/** One timer that is set anew whenever what it is for changes. */
+/** A resettable one-shot timer. */
 export class Deadline {
   readonly #expired: () => void;
   #timer: NodeJS.Timeout | null = null;
@@ -7,7 +7,7 @@ export class Deadline {
     this.#expired = expired;
   }
 
-  /** From now on; null: none. */
+  /** Restarts the timer, or cancels it if `ms` is null. */
   set(ms: number | null): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = ms === null ? null : setTimeout(this.#expired, ms);

@@ -41,7 +41,7 @@ function openDesk(more: Partial<DeskPorts> = {}): Desk {
 
 type Shown = Readonly<{ digits: string; confirmed: boolean; shop: string; member: string }>;
 
-/** A newcomer connects; what it shows is in `shown`. */
+/** Connects a joiner. `shown` collects what it would display. */
 function arrive(desk: Desk, claim: Claim, { host = '10.0.0.7', save = async () => Promise.resolve() } = {}) {
   const shown: Shown[] = [];
   const joins: Join[] = [];
@@ -68,7 +68,7 @@ function arrive(desk: Desk, claim: Claim, { host = '10.0.0.7', save = async () =
   return { join: joins[0]!, shown, connected };
 }
 
-/** A connection of somebody who says only what is given here. */
+/** Opens a connection that sends only what the test tells it to. */
 function mute(desk: Desk, host = '10.0.0.66', certificate: string | null = shop.newcomer.certificate) {
   const heard: unknown[] = [];
   let send: (value: unknown) => void = () => undefined;
@@ -86,7 +86,7 @@ function mute(desk: Desk, host = '10.0.0.66', certificate: string | null = shop.
   return { heard, connected, send: (value: unknown) => send(value) };
 }
 
-/** Until nothing is under way any more. */
+/** Waits until no frames are in flight. */
 async function settle(): Promise<void> {
   for (let n = 0; n < 30; n++) await turn();
 }
@@ -96,8 +96,8 @@ const refusalOf = async (join: Join) => {
   return outcome.ok ? 'ok' : outcome.refusal.code;
 };
 
-describe('a member at whose screen somebody wants in', () => {
-  it('shows it until it is approved, and lets it in once it has confirmed', async () => {
+describe("JoinServer with digits", () => {
+  it("lists a request and admits the joiner once it is approved and confirmed", async () => {
     const changed = vi.fn();
     const desk = openDesk({ changed });
     const { join, shown } = arrive(desk, digits);
@@ -118,7 +118,7 @@ describe('a member at whose screen somebody wants in', () => {
     expect(changed).toHaveBeenCalledTimes(2);
   });
 
-  it('no longer shows whoever has gone, and does not approve it either', async () => {
+  it("drops the request of a disconnected joiner", async () => {
     const desk = openDesk();
     const { join, connected } = arrive(desk, digits);
     await settle();
@@ -130,7 +130,7 @@ describe('a member at whose screen somebody wants in', () => {
     expect(outcomes).toMatchObject([{ ok: false, refusal: { code: 'connectionLost' } }]);
   });
 
-  it('shows it for three minutes', async () => {
+  it("expires a request after three minutes", async () => {
     const desk = openDesk();
     const { join } = arrive(desk, digits);
     await settle();
@@ -141,7 +141,7 @@ describe('a member at whose screen somebody wants in', () => {
     expect(await refusalOf(join)).toBe('timedOut');
   });
 
-  it('shows four at once, and tells the fifth', async () => {
+  it("lists four requests at once and rejects a fifth as busy", async () => {
     const desk = openDesk();
     for (let n = 0; n < MAX_REQUESTS; n++) arrive(desk, digits, { host: `10.0.0.${n}` });
     await settle();
@@ -152,7 +152,7 @@ describe('a member at whose screen somebody wants in', () => {
     expect(desk.requests.list()).toEqual([]);
   });
 
-  it('lets digits be guessed five times, wherever from, and then has everybody wait', async () => {
+  it("makes every source wait after five failed attempts", async () => {
     const desk = openDesk();
     for (let n = 0; n < 5; n++) {
       const { join } = arrive(desk, digits, { host: `10.0.0.${n}` });
@@ -165,7 +165,7 @@ describe('a member at whose screen somebody wants in', () => {
       ok: false,
       refusal: { code: 'tooManyAttempts', waitMs: 60_000 },
     });
-    // A secret is not guessed.
+    // The global limit does not apply to secrets.
     const { join } = arrive(desk, shop.invite(), { host: '10.0.0.9' });
     expect(await refusalOf(join)).toBe('ok');
     clock = 60_000;
@@ -175,15 +175,15 @@ describe('a member at whose screen somebody wants in', () => {
   });
 });
 
-describe('a member that is asked with an invitation or a key file', () => {
-  it('lets in many at once, from one address too', async () => {
+describe("JoinServer with an invitation or key file", () => {
+  it("admits several joiners at once, even from one address", async () => {
     const desk = openDesk();
     const key = shop.invite(shop.clusterId);
     const joins = Array.from({ length: MAX_GUESTS_OF_ONE }, () => arrive(desk, key).join);
     expect(await Promise.all(joins.map(refusalOf))).toEqual(joins.map(() => 'ok'));
   });
 
-  it('counts wrong ones by where they come from', async () => {
+  it("counts wrong secrets per source", async () => {
     const desk = openDesk();
     const invitation = shop.invite();
     const wrong = { ...invitation, secret: shop.invite().secret };
@@ -192,7 +192,7 @@ describe('a member that is asked with an invitation or a key file', () => {
     expect(await refusalOf(arrive(desk, invitation, { host: '10.0.0.8' }).join)).toBe('ok');
   });
 
-  it('says why it cannot, whatever went wrong', async () => {
+  it("reports why an admission failed", async () => {
     const cases: [Partial<DeskPorts>, string][] = [
       [{ admit: () => Promise.resolve({ ok: false, code: 'noMajority' }) }, 'noMajority'],
       [{ admit: () => Promise.reject(new Error('disk')) }, 'failed'],
@@ -202,7 +202,7 @@ describe('a member that is asked with an invitation or a key file', () => {
       expect(await refusalOf(arrive(openDesk(ports), shop.invite()).join)).toBe(code);
   });
 
-  it('does not wait for its shop for ever', async () => {
+  it("times out an admission that never completes", async () => {
     const { join } = arrive(openDesk({ admit: () => new Promise(() => undefined) }), shop.invite());
     await settle();
     vi.advanceTimersByTime(30_000);
@@ -210,8 +210,8 @@ describe('a member that is asked with an invitation or a key file', () => {
   });
 });
 
-describe('a newcomer', () => {
-  it('acknowledges only what is on its disk', async () => {
+describe("JoinAttempt", () => {
+  it("acknowledges only a grant that it has saved", async () => {
     const desk = openDesk();
     const { join } = arrive(desk, shop.invite(), { save: () => Promise.reject(new Error('full')) });
     expect(await refusalOf(join)).toBe('notSaved');
@@ -219,7 +219,7 @@ describe('a newcomer', () => {
     expect(outcomes).toMatchObject([{ ok: true, acknowledged: false }]);
   });
 
-  it('is in where the connection breaks while it writes', async () => {
+  it("succeeds if the connection drops while it is saving", async () => {
     let written: () => void = () => undefined;
     let begun: () => void = () => undefined;
     const writing = new Promise<void>((resolve) => (begun = resolve));
@@ -235,7 +235,7 @@ describe('a newcomer', () => {
     expect(await refusalOf(join)).toBe('ok');
   });
 
-  it('may cancel at any time', async () => {
+  it("can be cancelled", async () => {
     const desk = openDesk();
     const { join } = arrive(desk, digits);
     await settle();
@@ -246,8 +246,8 @@ describe('a newcomer', () => {
   });
 });
 
-describe('those who say nothing, too much, or nonsense', () => {
-  it('are cut off after ten seconds', async () => {
+describe("JoinServer with misbehaving clients", () => {
+  it("disconnects a silent client after ten seconds", async () => {
     const { connected, heard } = mute(openDesk());
     vi.advanceTimersByTime(STEP_MS - 1);
     expect(connected.isOpen()).toBe(true);
@@ -257,7 +257,7 @@ describe('those who say nothing, too much, or nonsense', () => {
     expect(heard).toEqual([{ type: 'refusal', code: 'timedOut' }]);
   });
 
-  it('are cut off at once, with a word', async () => {
+  it("rejects a malformed frame immediately", async () => {
     for (const value of [7, 'x', {}, { type: 'confirmation' }, { type: 'grant' }, ['hello']]) {
       const { connected, heard, send } = mute(openDesk());
       send(value);
@@ -267,14 +267,14 @@ describe('those who say nothing, too much, or nonsense', () => {
     }
   });
 
-  it('of another version are told which side to update', async () => {
+  it("tells a client of another version which side to update", async () => {
     const { heard, send } = mute(openDesk());
     send({ type: 'hello', protocol: 'printraft-join', version: 9, more: true });
     await settle();
     expect(heard).toEqual([{ type: 'refusal', code: 'updateMember' }]);
   });
 
-  it('do not keep others out, from one address', async () => {
+  it("limits connections per address", async () => {
     const desk = openDesk();
     const all = Array.from({ length: 20 }, () => mute(desk));
     await settle();
@@ -282,7 +282,7 @@ describe('those who say nothing, too much, or nonsense', () => {
     expect(await refusalOf(arrive(desk, shop.invite()).join)).toBe('ok');
   });
 
-  it('are never more than a few at once', async () => {
+  it("limits the total number of connections", async () => {
     const desk = openDesk();
     const all = Array.from({ length: 40 }, (_, n) => mute(desk, `10.0.1.${n}`));
     await settle();
@@ -293,7 +293,7 @@ describe('those who say nothing, too much, or nonsense', () => {
     expect(await refusalOf(arrive(desk, shop.invite()).join)).toBe('ok');
   });
 
-  it('show a certificate', async () => {
+  it("requires a client certificate", async () => {
     const { connected, heard } = mute(openDesk(), '10.0.0.66', null);
     await settle();
     expect(connected.isOpen()).toBe(false);

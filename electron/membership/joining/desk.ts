@@ -1,6 +1,6 @@
 /**
- * Where a member takes in those who want in: runs `host.ts` over their connections, keeps the list for the screens,
- * counts tries, and has the shop decide.
+ * Serves join connections on a member: drives the `host.ts` state machine, lists pending requests for the UI,
+ * rate-limits attempts and submits admissions to the cluster.
  */
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { FramedHandlers, FramedSocket } from '../../links/joins.ts';
@@ -24,19 +24,19 @@ import { read } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
 import { type JoinRequest, MAX_REQUESTS, Requests } from './requests.ts';
 
-/** Connections of those who want in, at once: in all, and from one address. */
+/** Limits on concurrent join connections, in total and per address. */
 export const MAX_GUESTS = 16;
 export const MAX_GUESTS_OF_ONE = 8;
 
 export type DeskPorts = Readonly<{
-  /** What is told to whoever asks; null: this workstation lets nobody in now. */
+  /** The shop details sent to joiners, or null if this node cannot admit any at the moment. */
   shop: () => Pick<HostContext, 'clusterId' | 'shop' | 'member' | 'authorities'> | null;
   sign: HostContext['sign'];
   verifierOf: HostContext['verifierOf'];
   /**
-   * Has it committed, then signs. A rejection counts as `failed`.
-   * @param publicKey of the newcomer, which TLS has proved that it has: SPKI
-   * @param operator who approved it, where a name was picked
+   * Commits the admission, then signs the certificate. A rejected promise is reported as `failed`.
+   * @param publicKey the joiner's SPKI key, whose possession TLS has proved
+   * @param operator the user who approved, if one is selected
    */
   admit: (
     applicant: Applicant,
@@ -44,11 +44,11 @@ export type DeskPorts = Readonly<{
     publicKey: Uint8Array,
     operator: string | undefined,
   ) => Promise<Admission>;
-  /** The list for the screens changed. */
+  /** Called when the list of pending requests changes. */
   changed: () => void;
-  /** How it ended with one of them: for the log. */
+  /** Reports a session's outcome, for logging. */
   ended: (host: string, outcome: HostOutcome) => void;
-  /** ms of a clock that never goes back. */
+  /** Monotonic time in ms. */
   now: () => number;
 }>;
 
@@ -63,7 +63,7 @@ export class Desk {
     this.requests = new Requests(ports.changed);
   }
 
-  /** Serves one connection to its end: what links are given as `onJoin`. */
+  /** Serves one connection. Pass this to the transport as `onJoin`. */
   receive(socket: FramedSocket): FramedHandlers {
     const host = socket.remoteAddress;
     const session = this.#open(socket);
@@ -71,7 +71,7 @@ export class Desk {
       this.#guests.add(session);
       return session.start(() => this.#guests.delete(session));
     }
-    // Not at once: links know what becomes of the connection only after this has returned.
+    // Deferred, because the transport registers the handlers only after this returns.
     queueMicrotask(() => {
       socket.send({ type: 'refusal', ...session });
       socket.end();
@@ -91,12 +91,12 @@ export class Desk {
     return new GuestSession(this, socket, { newcomer, member }, shop);
   }
 
-  /** Ends all of them. */
+  /** Ends all sessions. */
   stop(): void {
     for (const guest of [...this.#guests]) guest.stop();
   }
 
-  /** `HostContext.attempt`, for somebody from there. */
+  /** Implements `HostContext.attempt` for a source address. */
   attempt(way: Way, host: string): Refusal | null {
     const waitMs = waitFor(this.#attempts, way, host, this.ports.now());
     if (waitMs > 0) return { code: 'tooManyAttempts', waitMs };
@@ -116,7 +116,7 @@ export class Desk {
   }
 }
 
-/** One connection. */
+/** The server side of one join connection. */
 class GuestSession {
   readonly host: string;
   readonly #desk: Desk;
@@ -126,7 +126,7 @@ class GuestSession {
   readonly #deadline = new Deadline(() => this.#take({ type: 'timeout' }));
   #state: HostState = HOST_START;
   #ended: () => void = () => undefined;
-  /** Who approved it, where a name was picked. */
+  /** The user who approved, if one is selected. */
   #operator: string | undefined;
 
   constructor(
@@ -211,7 +211,7 @@ class GuestSession {
   #admit(applicant: Applicant, consent: Consent): void {
     const { peerCertificate } = this.#socket;
     const publicKey = peerCertificate === null ? null : publicKeyIn(peerCertificate);
-    // There was one when the session was opened.
+    // Unreachable: the key was checked when the session opened.
     if (publicKey === null) return this.stop();
     this.#desk.ports.admit(applicant, consent, publicKey, this.#operator).then(
       (admission) => this.#take({ type: 'admitted', admission }),

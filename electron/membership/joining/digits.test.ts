@@ -16,9 +16,9 @@ const bits = fc
   .uint8Array({ minLength: 32, maxLength: 32 })
   .map((bytes) => Buffer.from(bytes).toString('base64url'));
 
-describe('the six digits', () => {
-  it('are as likely as each other', () => {
-    // Fixed draws: the same figure in every run. 99 degrees of freedom; 148 is exceeded once in a thousand.
+describe("deriveDigits", () => {
+  it("is uniformly distributed", () => {
+    // Chi-squared test on fixed inputs. With 99 degrees of freedom, 148 corresponds to p = 0.001.
     const counts = new Map<string, number>();
     const draws = 20_000;
     for (let n = 0; n < draws; n++) {
@@ -35,7 +35,7 @@ describe('the six digits', () => {
     }
   });
 
-  it('follow from everything that both sides know of the connection', () => {
+  it("depends on every field of the binding", () => {
     const plain = digitsOf(drawn('a'), drawn('b'), binding);
     const { newcomer } = binding;
     for (const other of [
@@ -52,8 +52,8 @@ describe('the six digits', () => {
   });
 });
 
-describe('a commitment', () => {
-  it('is opened by what it was made of, by its own side, on its own connection', () => {
+describe("verifyOpening", () => {
+  it("requires the same nonce, side and binding as the commitment", () => {
     fc.assert(
       fc.property(bits, bits, (nonce, other) => {
         fc.pre(nonce !== other);
@@ -67,8 +67,8 @@ describe('a commitment', () => {
   });
 });
 
-describe('a transcript', () => {
-  it('never stands for another purpose, or other parts', () => {
+describe("encodeTranscript", () => {
+  it("differs for different purposes or fields", () => {
     const text = fc.string({ unit: 'binary' });
     const purpose = fc.oneof(
       fc.record({ purpose: fc.constant('authority' as const) }),

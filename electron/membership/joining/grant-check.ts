@@ -1,4 +1,4 @@
-/** Whether what was handed over is what a member of that shop needs: found out before it is written to disk. */
+/** Validates a received grant before it is written to disk. */
 import { X509Certificate } from 'node:crypto';
 import { publicKeyOf } from '../identity/keys.ts';
 import { fingerprintOf } from '../identity/fingerprint.ts';
@@ -9,9 +9,9 @@ import type { Grant } from './protocol.ts';
 export type Expected = Readonly<{
   clusterId: string;
   node: string;
-  /** Fingerprint of the newcomer's public key. */
+  /** Fingerprint of the joiner's public key. */
   key: string;
-  /** The authority that proved itself: DER, base64. It may have a successor since. */
+  /** The CA authenticated in the handshake, base64 DER. It may have been rotated since. */
   authority: string;
 }>;
 

@@ -20,14 +20,14 @@ const applicantOf = ({ host }: Talk): Applicant => {
   return host.admissions[0]!.applicant;
 };
 
-/** The shop agrees, and hands over. */
+/** Completes the admission and sends the grant. */
 async function admitted(one: Talk, members = 1): Promise<Talk> {
   const admission = await shop.admit(applicantOf(one), members);
   return one.onHost({ type: 'admitted', admission });
 }
 
-describe('getting in by digits', () => {
-  it('shows the same six on both screens, and the shop to the newcomer', () => {
+describe("joining with digits", () => {
+  it("shows the same six digits on both sides, and the shop to the joiner", () => {
     const { host, candidate } = talk(digits);
     expect(candidate.digits).toMatch(/^\d{6}$/);
     expect(host.digits).toBe(candidate.digits);
@@ -36,8 +36,8 @@ describe('getting in by digits', () => {
 
   it.each([
     ['the member first', ['approve', 'confirm']],
-    ['the newcomer first', ['confirm', 'approve']],
-  ])('takes the consent of both, %s', async (_, order) => {
+    ['the joiner first', ['confirm', 'approve']],
+  ])("requires the consent of both sides, %s", async (_, order) => {
     const one = talk(digits);
     for (const who of order) {
       expect(one.host.admissions).toEqual([]);
@@ -52,7 +52,7 @@ describe('getting in by digits', () => {
     expect(one.host.state).toMatchObject({ outcome: { ok: true, way: 'digits', acknowledged: true } });
   });
 
-  it('asks for admission once, however often somebody approves or says yes', () => {
+  it("requests admission once despite repeated approvals and confirmations", () => {
     const one = talk(digits);
     one.onHost({ type: 'approve', by: 'n-0' }).onHost({ type: 'approve', by: 'n-9' });
     one.onCandidate({ type: 'confirm' }).onCandidate({ type: 'confirm' });
@@ -62,27 +62,27 @@ describe('getting in by digits', () => {
 
   it.each<[string, HostInput, RefusalCode]>([
     ['the member declines', { type: 'decline' }, 'declined'],
-    ['nobody does anything', { type: 'timeout' }, 'timedOut'],
-  ])('ends on both screens when %s', (_, input, code) => {
+    ['the request times out', { type: 'timeout' }, 'timedOut'],
+  ])("ends on both sides when %s", (_, input, code) => {
     const one = talk(digits).onHost(input);
     expect([one.host.refusal, one.candidate.refusal]).toEqual([code, code]);
   });
 
-  it.each(['differ', 'cancel'] as const)('ends on both screens when its user says: %s', (type) => {
+  it.each(['differ', 'cancel'] as const)("ends on both sides when the joining user chooses %s", (type) => {
     const one = talk(digits).onHost({ type: 'approve', by: 'n-0' }).onCandidate({ type });
     const code = type === 'differ' ? 'digitsDiffer' : 'cancelled';
     expect([one.host.refusal, one.candidate.refusal]).toEqual([code, code]);
     expect(one.host.admissions).toEqual([]);
   });
 
-  it('goes on with no other shop than the one that was chosen', () => {
+  it("rejects a shop other than the selected one", () => {
     expect(talk({ way: 'digits', clusterId: shop.clusterId }).candidate.digits).toMatch(/^\d{6}$/);
     const other = talk({ way: 'digits', clusterId: 'another-shop' });
     expect([other.candidate.refusal, other.host.refusal]).toEqual(['otherShop', 'otherShop']);
     expect(other.sent.map(({ frame }) => frame.type)).toEqual(['hello', 'terms', 'refusal']);
   });
 
-  it('binds the name and the id that the member sees', () => {
+  it("binds the digits to the name and ID of the joiner", () => {
     const host = shop.host();
     const candidate = shop.candidate(digits);
     const plain = new Talk(host, candidate).start().host.digits;
@@ -91,8 +91,8 @@ describe('getting in by digits', () => {
   });
 });
 
-describe('getting in by an invitation or a key file', () => {
-  it('takes nobody at hand', async () => {
+describe("joining with an invitation or key file", () => {
+  it("needs no user interaction", async () => {
     const invitation = shop.invite();
     const one = talk(invitation);
     expect(one.host.admissions).toMatchObject([{ consent: { kind: 'invitation', id: invitation.id } }]);
@@ -102,7 +102,7 @@ describe('getting in by an invitation or a key file', () => {
     expect(one.host.state).toMatchObject({ outcome: { ok: true, way: 'secret', acknowledged: true } });
   });
 
-  it('is refused where the shop has none of that id, or its secret is another', () => {
+  it("rejects an unknown invitation or a wrong secret", () => {
     const invitation = shop.invite();
     const unknown = talk({ ...invitation, id: 'i-none' });
     expect([unknown.host.refusal, unknown.candidate.refusal]).toEqual(Array(2).fill('unknownInvitation'));
@@ -110,7 +110,7 @@ describe('getting in by an invitation or a key file', () => {
     expect([wrong.host.refusal, wrong.candidate.refusal]).toEqual(['wrong', 'wrong']);
   });
 
-  it('proves nothing to another shop', async () => {
+  it("sends no proof to another shop", async () => {
     const invitation = shop.invite();
     const other = await TestShop.create();
     for (const claim of [invitation, { ...invitation, clusterId: shop.clusterId }]) {
@@ -120,14 +120,14 @@ describe('getting in by an invitation or a key file', () => {
     }
   });
 
-  it('proves nothing to somebody who only has the certificates of the shop', async () => {
+  it("sends no proof to a host that has the CA certificates but not the key", async () => {
     const invitation = shop.invite();
     const other = await TestShop.create();
     const one = new Talk(shop.host({ sign: other.host().sign }), shop.candidate(invitation)).start();
     expect(one.candidate.refusal).toBe('otherShop');
   });
 
-  it('goes on with the shop after removals, and not with who was removed', async () => {
+  it("accepts the shop after CA rotations, but not a removed member", async () => {
     const shop = await TestShop.create();
     const stale = shop.host();
     await shop.succeed();
@@ -139,13 +139,13 @@ describe('getting in by an invitation or a key file', () => {
       return one.candidate.refusal;
     };
     expect(refusalOf(shop.host())).toBeNull();
-    // It has the certificates that it had, or all of them, and the key of before.
+    // A removed member has the old CA key, with either the old or the full chain.
     const thief = await TestShop.create();
     const [first] = shop.authorities;
     const sign: HostContext['sign'] = (transcript) => signAsAuthority(first!.privateKey, transcript);
     expect(refusalOf({ ...stale, sign })).toBe('otherShop');
     expect(refusalOf({ ...shop.host(), sign })).toBe('otherShop');
-    // Or it makes an authority of its own, which none of the shop vouches for.
+    // Or it appends its own CA, which no CA of the shop has signed.
     const { authorities } = shop.terms();
     const forged = [...authorities, thief.newest.certificate];
     expect(refusalOf({ ...thief.host(), authorities: forged, clusterId: shop.clusterId })).toBe('malformed');
@@ -156,19 +156,19 @@ describe('getting in by an invitation or a key file', () => {
     ['usedUp', 'usedUp'],
     ['noMajority', 'noMajority'],
     ['removedId', 'removedId'],
-    // It was there when the proof was checked.
+    // The invitation still existed when the proof was checked.
     ['unknownInvitation', 'revoked'],
-  ])('tells both why the shop refuses: %s', (code, told) => {
+  ])("reports the refusal %s to both sides", (code, told) => {
     const one = talk(shop.invite()).onHost({ type: 'admitted', admission: { ok: false, code } });
     expect([one.host.refusal, one.candidate.refusal]).toEqual([told, told]);
   });
 
-  it('tells a member that lacks the newest key from another shop', () => {
+  it("distinguishes a member without the newest CA key from another shop", () => {
     const one = new Talk(shop.host({ sign: () => null }), shop.candidate(shop.invite())).start();
     expect([one.host.refusal, one.candidate.refusal]).toEqual(['failed', 'failed']);
   });
 
-  it('tells how long to wait after too many attempts', () => {
+  it("reports how long to wait after too many attempts", () => {
     const host = shop.host({ attempt: () => ({ code: 'tooManyAttempts', waitMs: 90_000 }) });
     const one = new Talk(host, shop.candidate(shop.invite())).start();
     expect(one.host.admissions).toEqual([]);
@@ -178,8 +178,8 @@ describe('getting in by an invitation or a key file', () => {
   });
 });
 
-describe('what the shop hands over', () => {
-  it('is refused where it is more than any shop has', async () => {
+describe("the grant", () => {
+  it("is not sent if it exceeds the size limit", async () => {
     const one = talk(shop.invite());
     const { grant } = await shop.admit(applicantOf(one));
     const founding = 'x'.repeat(PART_BYTES * MAX_PARTS);
@@ -187,7 +187,7 @@ describe('what the shop hands over', () => {
     expect([one.host.refusal, one.candidate.refusal]).toEqual(['failed', 'failed']);
   });
 
-  it('comes in small frames, however much it is', async () => {
+  it("is split into small frames", async () => {
     const one = await admitted(talk(shop.invite()), 100);
     const parts = one.sent.filter(({ frame }) => frame.type === 'grant');
     expect(parts.length).toBeGreaterThan(15);
@@ -196,7 +196,7 @@ describe('what the shop hands over', () => {
     expect(one.candidate.saves).toMatchObject([{ grant: { members: { length: 100 } } }]);
   });
 
-  it('is not taken for another workstation, under another key, or of another shop', async () => {
+  it("is rejected if it is for another node, key or shop", async () => {
     const other = await TestShop.create();
     const one = talk(shop.invite());
     const { grant } = await shop.admit(applicantOf(one));
@@ -217,7 +217,7 @@ describe('what the shop hands over', () => {
     }
   });
 
-  it('may be signed by an authority that came meanwhile', async () => {
+  it("may be signed by a CA created during the handshake", async () => {
     const shop = await TestShop.create();
     const one = new Talk(shop.host(), shop.candidate(shop.invite())).start();
     await shop.succeed();
@@ -225,7 +225,7 @@ describe('what the shop hands over', () => {
     expect(one.candidate.saves).toHaveLength(1);
   });
 
-  it('counts once it is whole, whatever the connection does then', async () => {
+  it("takes effect once complete, even if the connection then fails", async () => {
     const one = await admitted(talk(shop.invite()));
     one.onHost({ type: 'closed' });
     for (const type of ['closed', 'timeout', 'cancel', 'differ', 'confirm'] as const)
@@ -236,7 +236,7 @@ describe('what the shop hands over', () => {
     expect(one.host.state).toMatchObject({ outcome: { ok: true, acknowledged: false } });
   });
 
-  it('is not acknowledged where the disk does not take it', async () => {
+  it("is not acknowledged if saving fails", async () => {
     const one = (await admitted(talk(shop.invite()))).onCandidate({ type: 'notSaved' });
     expect(one.candidate.refusal).toBe('notSaved');
     expect(one.host.state).toMatchObject({ outcome: { ok: true, acknowledged: false } });

@@ -1,7 +1,7 @@
 /**
- * The member's side of one connection with somebody who wants in. Pure: a step from what arrives to what is to be
- * sent and done; time, randomness, people and the shop are handed in. Every state takes exactly one kind of frame,
- * and whatever else arrives ends it, so that nobody makes this go on for ever or asks for admission twice.
+ * The member's side of the join protocol, as a pure state machine from inputs to effects. Time, randomness,
+ * user decisions and the cluster are injected. Any frame that the current state does not expect ends the
+ * session, so a joiner can neither prolong it nor request admission twice.
  */
 import type { Address } from '../../links/types.ts';
 import type { Consent } from '../roster/types.ts';
@@ -21,37 +21,39 @@ import type { Refusal, RefusalCode } from './refusal.ts';
 import { isProof } from './secrets.ts';
 import { type Binding, transcriptOf } from './transcript.ts';
 
-/** Who wants in; `key` is the fingerprint of its public key, of which TLS has proved that it has it. */
+/** The joiner. `key` is the fingerprint of its public key, whose possession TLS has proved. */
 export type Applicant = Readonly<{ node: string; name: string; key: string; addresses: readonly Address[] }>;
 
-/** What the shop says: decided by the log, and signed only after it. */
+/** The cluster's decision. The grant is signed only after the admission is committed. */
 export type Admission = Readonly<{ ok: true; grant: Grant }> | Readonly<{ ok: false; code: RefusalCode }>;
 
 export type HostContext = Readonly<{
   clusterId: string;
   shop: string;
-  /** What this workstation is called. */
+  /** This workstation's name. */
   member: string;
   /** Fingerprints of the keys at both ends of this connection. */
   keys: Readonly<{ newcomer: string; member: string }>;
-  /** The shop's authorities: DER, base64, oldest first. */
+  /** The shop's CA certificates: base64 DER, oldest first. */
   authorities: readonly string[];
-  /** 256 random bits each, base64url, drawn for this connection. */
+  /** 256 random bits each, base64url, generated for this connection. */
   nonce: string;
   opening: string;
-  /** Signs with the key of the newest authority; null: it is not here yet. */
+  /** Signs with the newest CA key, or returns null if this node does not have it yet. */
   sign: (transcript: Uint8Array) => string | null;
-  /** What the roster keeps of an invitation; null: there is none of that id. */
+  /** Returns the invitation's public verifier from the roster, or null if the ID is unknown. */
   verifierOf: (invitation: string) => string | null;
-  /** Why there can be no try now; null: there can. With digits it counts at once, as failed until it succeeds. */
+  /**
+   * Returns a rejection if no attempt is allowed now. A digits attempt counts as failed until it succeeds.
+   */
   attempt: (way: Way) => Refusal | null;
 }>;
 
 export type HostInput =
   | Readonly<{ type: 'frame'; frame: Frame }>
-  /** What came is no frame, or of another version. */
+  /** The frame is malformed or from another protocol version. */
   | Readonly<{ type: 'unreadable'; code: RefusalCode }>
-  /** By a member, of what is on its screen. */
+  /** A user's decision on the displayed request. */
   | Readonly<{ type: 'approve'; by: string }>
   | Readonly<{ type: 'decline' }>
   | Readonly<{ type: 'admitted'; admission: Admission }>
@@ -60,13 +62,13 @@ export type HostInput =
 
 export type HostEffect =
   | Readonly<{ type: 'send'; frame: Frame }>
-  /** Shows it to the members; taken from the screen when the state is left. */
+  /** Displays the request until the `comparing` state ends. */
   | Readonly<{ type: 'ask'; applicant: Applicant; digits: string }>
   | Readonly<{ type: 'admit'; applicant: Applicant; consent: Consent }>
-  /** It does not have the secret that it says it has. */
+  /** The joiner failed to prove its secret. */
   | Readonly<{ type: 'failed' }>;
 
-/** `acknowledged`: whether the newcomer said that it has everything. */
+/** `acknowledged`: whether the joiner confirmed that it saved the grant. */
 export type HostOutcome =
   | Readonly<{ ok: true; applicant: Applicant; way: Way; acknowledged: boolean }>
   | Readonly<{ ok: false; refusal: Refusal }>;
@@ -86,7 +88,7 @@ export type HostStep = Readonly<{ state: HostState; effects: readonly HostEffect
 
 export const HOST_START: HostState = { at: 'start' };
 
-/** How long a state may last, ms, from when it is entered; null: it is over. */
+/** Returns the state's timeout in ms from entering it, or null after the end. */
 export function hostDeadline({ at }: HostState): number | null {
   if (at === 'ended') return null;
   if (at === 'comparing') return COMPARE_MS;
@@ -102,7 +104,7 @@ export function stepHost(context: HostContext, state: HostState, input: HostInpu
     case 'unreadable':
       return refuse({ code: input.code });
     case 'approve':
-      // Once for one consent: whatever was approved, or is no longer on the screen, takes no other.
+      // Ignore repeated approvals and those for a request that is no longer displayed.
       return state.at === 'comparing' && state.approvedBy === null
         ? agreed({ ...state, approvedBy: input.by })
         : { state, effects: [] };
@@ -117,7 +119,7 @@ export function stepHost(context: HostContext, state: HostState, input: HostInpu
   }
 }
 
-/** Nothing the newcomer says now undoes what the log has; its answer only tells whether it has everything. */
+/** The admission is committed and cannot be undone. The joiner's reply only determines `acknowledged`. */
 function onceGranted(state: Extract<HostState, { at: 'granted' }>, input: HostInput): HostStep {
   if (input.type === 'approve' || input.type === 'decline' || input.type === 'admitted')
     return { state, effects: [] };
@@ -163,7 +165,7 @@ function onHello(context: HostContext, { node, name, addresses, nonce }: Hello):
 }
 
 function onCommitment(context: HostContext, state: Known, commitment: string): HostStep {
-  // Counted before anything is opened: whoever goes away then has had its try.
+  // Count the attempt before revealing anything, so that disconnecting does not give a free guess.
   const refusal = context.attempt('digits');
   if (refusal !== null) return refuse(refusal);
   const { applicant, binding } = state;
@@ -189,7 +191,7 @@ function onOpening(
   };
 }
 
-/** Both people have said yes, each on its own screen, in whatever order. */
+/** Requests admission once both users have agreed, in either order. */
 function agreed(state: Extract<HostState, { at: 'comparing' }>): HostStep {
   const { applicant, approvedBy, confirmed } = state;
   if (approvedBy === null || !confirmed) return { state, effects: [] };
@@ -221,7 +223,7 @@ function admit(applicant: Applicant, way: Way, consent: Consent): HostStep {
 
 function onAdmitted(state: Extract<HostState, { at: 'admitting' }>, admission: Admission): HostStep {
   if (!admission.ok) {
-    // It was there when the proof was checked.
+    // The invitation still existed when the proof was checked.
     const isGone = state.way === 'secret' && admission.code === 'unknownInvitation';
     return refuse({ code: isGone ? 'revoked' : admission.code });
   }

@@ -1,4 +1,4 @@
-/** What an invitation holds, as bytes: the body of version 1, without length and checksum. */
+/** Binary encoding of a version 1 invitation's body, without length and checksum. */
 import { isIPv4 } from 'node:net';
 import { requiredLine } from '../../../shared/domain/text.ts';
 import type { Address } from '../../links/types.ts';
@@ -6,30 +6,30 @@ import { ANCHOR_BYTES } from './anchor.ts';
 import { SECRET_BYTES } from './secrets.ts';
 
 export const MAX_HINTS = 4;
-/** UTF-8; a longer name is clipped, since it is there to be recognised and no more. */
+/** In UTF-8. Longer names are truncated, since they only need to be recognisable. */
 const MAX_SHOP_BYTES = 32;
 const ShopName = requiredLine(80);
 const MAX_HOST_BYTES = 255;
 
 export type Contents = Readonly<{
-  /** Which authority the shop has: `anchorOf` its fingerprint, base64url. */
+  /** Trust anchor of the shop's CA (see `toAnchor`), base64url. */
   authority: string;
-  /** `SECRET_BYTES` of them. */
+  /** `SECRET_BYTES` long. */
   secret: Uint8Array;
-  /** Where a member may be reached; at most `MAX_HINTS`, nothing that is trusted. */
+  /** Up to `MAX_HINTS` untrusted addresses of members. */
   addresses: readonly Address[];
-  /** For people; null: not told. Clipped. */
+  /** Display name, possibly truncated, or null if omitted. */
   shop: string | null;
 }>;
 
 const IPV4 = 4;
 const NAMED = 0;
 
-/** Throws RangeError on an authority or a secret of another length, or a host that is none. */
+/** Throws RangeError if the anchor or secret has the wrong length, or a host is invalid. */
 export function packContents({ authority, secret, addresses, shop }: Contents): Buffer {
   const anchor = Buffer.from(authority, 'base64url');
   if (anchor.length !== ANCHOR_BYTES || secret.length !== SECRET_BYTES)
-    throw new RangeError('An invitation holds a fingerprint and a secret of 16 bytes each.');
+    throw new RangeError('The anchor and the secret must be 16 bytes each.');
   const hints = addresses.slice(0, MAX_HINTS);
   const name = clip(shop ?? '');
   return Buffer.concat([
@@ -42,7 +42,7 @@ export function packContents({ authority, secret, addresses, shop }: Contents): 
   ]);
 }
 
-/** Null for what `packContents` never makes. */
+/** Returns null if the bytes are malformed. */
 export function unpackContents(bytes: Uint8Array): Contents | null {
   const reader = new Reader(bytes);
   const anchor = reader.take(ANCHOR_BYTES);
@@ -57,12 +57,12 @@ export function unpackContents(bytes: Uint8Array): Contents | null {
   }
   const name = readText(reader, MAX_SHOP_BYTES);
   if (name === null || !reader.isAtEnd) return null;
-  // Whoever made it may have written anything.
+  // The name is untrusted input.
   const shop = ShopName.safeParse(name).data ?? null;
   return { authority: anchor.toString('base64url'), secret: new Uint8Array(secret), addresses, shop };
 }
 
-/** IPv4 takes four bytes; IPv6 and names are written out, since zones and names have no other form. */
+/** IPv4 takes four bytes. IPv6 addresses, which may have a zone, and host names are stored as text. */
 function packAddress({ host, port }: Address): Buffer {
   const end = Buffer.alloc(2);
   end.writeUInt16BE(port);
@@ -97,7 +97,7 @@ function readText(reader: Reader, most: number): string | null {
   }
 }
 
-/** No more bytes than there is room for, and no character in halves. */
+/** Truncates to `MAX_SHOP_BYTES` without splitting a character. */
 function clip(text: string): Buffer {
   let clipped = '';
   for (const character of text.toWellFormed()) {

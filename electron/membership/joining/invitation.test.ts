@@ -28,12 +28,12 @@ const outcome = (text: string) => {
   return parsed.ok ? 'ok' : parsed.fault;
 };
 
-/** What the tolerance makes of a text: two that are equal here are one to any reader. */
+/** Normalises text as the parser does. */
 const plain = (text: string) =>
   text.replaceAll(/[\s-]/g, '').toUpperCase().replaceAll('O', '0').replaceAll(/[IL]/g, '1');
 
 describe("Crockford's base 32", () => {
-  it('gives back any bytes, with no bits left over', () => {
+  it("round-trips any bytes with no bits left over", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         expect(decodeBase32(encodeBase32(bytes))).toEqual({ bytes, rest: 0 });
@@ -41,14 +41,14 @@ describe("Crockford's base 32", () => {
     );
   });
 
-  it('has no U, and no letters of other alphabets', () => {
-    // The last is the sign for kelvin, of which the lower case is a Latin k.
+  it("rejects U and non-ASCII letters", () => {
+    // The last is the Kelvin sign, which lower-cases to a Latin k.
     for (const letter of ['U', 'u', 'ı', 'é', '\u212a']) expect(decodeBase32(letter)).toBeNull();
   });
 });
 
-describe('an invitation as text', () => {
-  it('gives back what it holds, with the id that the shop knows it by', () => {
+describe("invitation text", () => {
+  it("round-trips the contents and derives the ID", () => {
     fc.assert(
       fc.property(contents, (held) => {
         const invitation = { ...held, id: invitationIdOf(held.secret) };
@@ -57,7 +57,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('is short enough to be typed with an address in it', () => {
+  it("is short enough to type with one address", () => {
     const text = formatInvitation({
       authority: randomBytes(16).toString('base64url'),
       secret: randomBytes(16),
@@ -68,7 +68,7 @@ describe('an invitation as text', () => {
     expect(text.length).toBeLessThan(130);
   });
 
-  it('is the same in small letters, with O and I, with blanks, line breaks and other dashes', () => {
+  it("tolerates lower case, look-alike letters, whitespace and other dashes", () => {
     fc.assert(
       fc.property(contents, fc.constantFrom('', ' ', '\n', '\r\n', '–', '\u200b'), (held, between) => {
         const text = formatInvitation(held);
@@ -82,7 +82,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('shows any single character that was changed', () => {
+  it("detects any single changed character", () => {
     fc.assert(
       fc.property(
         contents,
@@ -99,7 +99,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('shows every other letter in every place of one', () => {
+  it("detects every substitution at every position of a sample", () => {
     const text = formatInvitation(fc.sample(contents, { seed: 1, numRuns: 1 })[0]!);
     for (let at = 4; at < text.length; at++) {
       for (const letter of '0123456789ABCDEFGHJKMNPQRSTVWXYZU') {
@@ -109,7 +109,7 @@ describe('an invitation as text', () => {
     }
   });
 
-  it('shows two neighbours that changed places', () => {
+  it("detects transposed characters", () => {
     fc.assert(
       fc.property(contents, fc.nat(), (held, place) => {
         const text = plain(formatInvitation(held));
@@ -121,7 +121,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('is told to be cut, wherever that was', () => {
+  it("reports truncation at any position", () => {
     fc.assert(
       fc.property(contents, (held) => {
         const text = formatInvitation(held);
@@ -131,7 +131,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('is told to be cut where any one character is missing, behind the prefix and the length', () => {
+  it("reports a missing character after the header as truncation", () => {
     fc.assert(
       fc.property(contents, fc.nat(), (held, place) => {
         const text = plain(formatInvitation(held));
@@ -141,7 +141,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('has nothing behind it', () => {
+  it("rejects trailing characters", () => {
     fc.assert(
       fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (held, more) => {
         expect(outcome(formatInvitation(held) + more)).toBe('mistyped');
@@ -149,14 +149,14 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('of a later version asks for an update, and a mistyped version does not', () => {
+  it("distinguishes a newer version from a mistyped one", () => {
     const text = formatInvitation(fc.sample(contents, { seed: 2, numRuns: 1 })[0]!);
     expect(outcome('PR2-ABCDE-FGHJK')).toBe('newer');
     expect(outcome(text.replace('PR1', 'PR2'))).toBe('mistyped');
     expect(outcome(text.replace('PR1', 'PR0'))).toBe('mistyped');
   });
 
-  it('is nothing else that somebody may paste', () => {
+  it("rejects unrelated text", () => {
     for (const text of [
       '',
       '   ',
@@ -168,13 +168,13 @@ describe('an invitation as text', () => {
       expect(outcome(text)).toBe('notAnInvitation');
   });
 
-  it('never throws on what may stand behind the prefix', () => {
+  it("never throws, whatever follows the prefix", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(outcome(`PR1-${text}`)).not.toBe('ok');
       }),
     );
-    // Whole and sealed, as an attacker can make them, but with contents that no version has.
+    // Valid base 32 with arbitrary contents.
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (body) => {
         expect(['ok', 'newer', 'mistyped', 'cut']).toContain(outcome(`PR1${encodeBase32(body)}`));
@@ -182,7 +182,7 @@ describe('an invitation as text', () => {
     );
   });
 
-  it('clips a long name of the shop between characters', () => {
+  it("truncates a long shop name at a character boundary", () => {
     const held = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
     const parsed = parseInvitation(formatInvitation({ ...held, shop: '🖨️'.repeat(5_000) }));
     if (!parsed.ok) throw new Error(parsed.sentence);
@@ -190,14 +190,14 @@ describe('an invitation as text', () => {
     expect(Buffer.byteLength(parsed.invitation.shop!)).toBeLessThanOrEqual(32);
   });
 
-  it('says nothing of a shop whose name is no line of text', () => {
+  it("omits a shop name with control characters", () => {
     const held = fc.sample(contents, { seed: 5, numRuns: 1 })[0]!;
     expect(parseInvitation(formatInvitation({ ...held, shop: 'My\u202e\nshop' }))).toMatchObject({
       invitation: { shop: null },
     });
   });
 
-  it('takes four addresses and leaves out what is more', () => {
+  it("keeps only the first four addresses", () => {
     const held = fc.sample(contents, { seed: 4, numRuns: 1 })[0]!;
     const addresses = Array.from({ length: 9 }, (_, n) => ({ host: `10.0.0.${n}`, port: 7100 }));
     expect(parseInvitation(formatInvitation({ ...held, addresses }))).toMatchObject({
@@ -206,8 +206,8 @@ describe('an invitation as text', () => {
   });
 });
 
-describe('the anchor of an invitation', () => {
-  it('is known again in the whole fingerprint, and in no other', () => {
+describe("matchesAnchor", () => {
+  it("matches only the fingerprint that the anchor came from", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.nat(15), (hash, at) => {
         const fingerprint = Buffer.from(hash).toString('base64url');
@@ -220,7 +220,7 @@ describe('the anchor of an invitation', () => {
     );
   });
 
-  it('is nothing that is shorter', () => {
+  it("rejects an anchor that is too short", () => {
     const fingerprint = randomBytes(32).toString('base64url');
     expect(isAnchoredBy(fingerprint, '')).toBe(false);
     expect(isAnchoredBy(fingerprint, fingerprint.slice(0, 20))).toBe(false);

@@ -1,7 +1,7 @@
 /**
- * An invitation as a text that survives mail, chat, paper and typing: `PR1-` and Crockford's base 32 in groups.
- * Its length and a checksum of 40 bits stand in it, so that one that was cut or mistyped is told apart from one that
- * the shop refuses.
+ * Text form of an invitation, safe for email, chat, paper and typing: `PR1-` followed by groups of
+ * Crockford's base 32. A length and a 40-bit checksum distinguish a truncated or mistyped invitation from one
+ * that the shop rejects.
  */
 import { createHash } from 'node:crypto';
 import { base32Length, decodeBase32, encodeBase32 } from './base32.ts';
@@ -9,15 +9,14 @@ import { type MembershipSaid, memberSaid } from '../../../shared/contract/member
 import { type Contents, packContents, unpackContents } from './invitation-bytes.ts';
 import { invitationIdOf } from './secrets.ts';
 
-/** The one that this program reads and writes. */
 const VERSION = 1;
 const LENGTH_BYTES = 2;
 const CHECKSUM_BYTES = 5;
 const GROUP = 5;
-/** Longer than any invitation with room to spare: what is longer is not looked at. */
+/** Well above the longest invitation. Longer input is not parsed. */
 const MAX_TEXT = 8_192;
 
-/** `id`: what the shop calls it (`invitationIdOf`). */
+/** `id`: the invitation's ID in the roster (see `deriveInvitationId`). */
 export type Invitation = Contents & Readonly<{ id: string }>;
 
 export type InvitationFault = 'cut' | 'mistyped' | 'newer' | 'notAnInvitation';
@@ -26,11 +25,11 @@ export type ParsedInvitation =
   | Readonly<{ ok: true; invitation: Invitation }>
   | (Readonly<{ ok: false; fault: InvitationFault }> & MembershipSaid);
 
-/** Blanks, line breaks, and every dash that a mail program may make of a hyphen; also what nobody sees. */
+/** Whitespace, invisible characters and any dash that a mail client might substitute for a hyphen. */
 const SEPARATORS = /[\s\p{Pd}\u2212\u00ad\u200b-\u200f\u2060\ufeff]+/gu;
 const PREFIX = /^pr([0-9oil])(.*)$/is;
 
-/** Throws RangeError on contents that no invitation can hold (`packContents`). */
+/** Throws RangeError if the contents are invalid (see `packContents`). */
 export function formatInvitation(contents: Contents): string {
   const packed = packContents(contents);
   const length = Buffer.alloc(LENGTH_BYTES);
@@ -40,7 +39,7 @@ export function formatInvitation(contents: Contents): string {
   return [`PR${VERSION}`, ...(digits.match(new RegExp(`.{1,${GROUP}}`, 'g')) ?? [])].join('-');
 }
 
-/** Reads what somebody typed or pasted; never throws. */
+/** Parses typed or pasted text. Never throws. */
 export function parseInvitation(text: string): ParsedInvitation {
   if (text.length > MAX_TEXT) return fault('notAnInvitation');
   const compact = text.replaceAll(SEPARATORS, '');
@@ -49,11 +48,11 @@ export function parseInvitation(text: string): ParsedInvitation {
     return fault(isCutPrefix(compact) ? 'cut' : 'notAnInvitation');
   const read = readBody(body);
   if (digitOf(digit) === VERSION) return read;
-  // One that is whole but for its prefix is of this version, whatever the prefix says.
+  // If the body is valid for this version, only the prefix was mistyped.
   return fault(digitOf(digit) > VERSION && !read.ok ? 'newer' : 'mistyped');
 }
 
-/** With the same tolerance as everything behind it. */
+/** Accepts the same look-alike letters as the body. */
 function digitOf(character: string): number {
   return Number(character.replace(/o/i, '0').replace(/[il]/i, '1'));
 }
@@ -69,12 +68,12 @@ function readBody(digits: string): ParsedInvitation {
   if (bytes.length < LENGTH_BYTES) return fault('cut');
   const length = LENGTH_BYTES + bytes.readUInt16BE() + CHECKSUM_BYTES;
   if (digits.length < base32Length(length)) return fault('cut');
-  // The bits that fill up the last character are zero, or a change of that character would go unseen.
+  // Padding bits must be zero, or a change to the last character could go undetected.
   if (digits.length > base32Length(length) || decoded.rest !== 0) return fault('mistyped');
   const body = bytes.subarray(0, length - CHECKSUM_BYTES);
   if (!checksumOf(body).equals(bytes.subarray(body.length, length))) return fault('mistyped');
   const contents = unpackContents(body.subarray(LENGTH_BYTES));
-  // Well said, and yet not what this version says: a later one's.
+  // A valid checksum over unknown contents means a newer version.
   if (contents === null) return fault('newer');
   return { ok: true, invitation: { ...contents, id: invitationIdOf(contents.secret) } };
 }

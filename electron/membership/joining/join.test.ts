@@ -1,4 +1,4 @@
-/** Joining over the real thing: TLS sockets, and a member with links. */
+/** Tests joining over real TLS sockets and the real transport. */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { JoinDialError } from '../../links/joins.ts';
 import { createTlsLinks } from '../../links/tls.ts';
@@ -15,7 +15,7 @@ beforeAll(async () => {
   shop = await TestShop.create();
 });
 
-/** A member that listens, and lets in whoever the shop lets in. */
+/** Starts a member that accepts join connections. */
 async function member(
   admit: DeskPorts['admit'] = (applicant) => shop.admit(applicant, 100),
 ): Promise<{ desk: Desk; address: Address; asked: Promise<void> }> {
@@ -76,15 +76,15 @@ async function join(address: Address, claim: Claim) {
   return { one, ...begun };
 }
 
-describe('over TLS', () => {
-  it('an invitation lets a newcomer in, with all that the shop has to hand over', async () => {
+describe("joining over TLS", () => {
+  it("admits a joiner with an invitation and delivers the full grant", async () => {
     const { address } = await member();
     const { one, saved } = await join(address, shop.invite());
     expect(await one.outcome).toMatchObject({ ok: true, grant: { members: { length: 100 } } });
     expect(saved).toEqual([{ clusterId: shop.clusterId, shop: 'Workshop' }]);
   });
 
-  it('… also where that is as much as it may be, as after thousands of departures', async () => {
+  it("delivers a grant of the maximum size", async () => {
     const founding = 'x'.repeat(PART_BYTES * (MAX_PARTS - 1));
     const { address } = await member(async (applicant) => {
       const { grant } = await shop.admit(applicant);
@@ -95,25 +95,25 @@ describe('over TLS', () => {
     expect(saved[0]).toHaveLength(founding.length);
   });
 
-  it('digits let it in', async () => {
+  it("admits a joiner with digits", async () => {
     const { desk, address, asked } = await member();
     const { one, shown } = await join(address, { way: 'digits', clusterId: shop.clusterId });
     await asked;
     const [request] = desk.requests.list();
     desk.requests.approve(request!.id, 'n-0');
-    // The member's opening is on its way; the digits are confirmed as soon as they are shown.
+    // The member's opening is still in flight, so wait for the digits before confirming.
     await expect.poll(() => shown).toEqual([request!.digits]);
     one.confirm();
     expect(await one.outcome).toMatchObject({ ok: true });
   });
 
-  it('a refusal reaches the newcomer', async () => {
+  it("delivers a rejection to the joiner", async () => {
     const { address } = await member();
     const { one } = await join(address, { ...shop.invite(), id: 'i-unknown' });
     expect(await one.outcome).toEqual({ ok: false, refusal: { code: 'unknownInvitation' } });
   });
 
-  it('more newcomers than are taken at once do not shut the door for later ones', async () => {
+  it("still admits joiners after a burst over the connection limit", async () => {
     const { address } = await member();
     const claim = shop.invite();
     const outcomes = await Promise.all(
@@ -132,7 +132,7 @@ describe('over TLS', () => {
     expect(await one.outcome).toMatchObject({ ok: true });
   });
 
-  it('nobody at an address is told as such', async () => {
+  it("rejects with JoinDialError if nothing is listening", async () => {
     await expect(join({ host: '127.0.0.1', port: 1 }, shop.invite())).rejects.toThrow(JoinDialError);
   });
 });

@@ -1,4 +1,4 @@
-/** Gets into a shop over a connection with one of its members: runs `candidate.ts`. */
+/** Joins a shop by driving the `joiner.ts` state machine over a connection to a member. */
 import { randomBytes } from 'node:crypto';
 import { dialJoin, type FramedHandlers, type FramedSocket } from '../../links/joins.ts';
 import type { Address, LinkIdentity } from '../../links/types.ts';
@@ -18,15 +18,16 @@ import { type Grant, read, type Terms } from './protocol.ts';
 
 export type JoinOptions = Omit<CandidateContext, 'nonce' | 'opening' | 'keys'> &
   Readonly<{
-    /** Writes what makes this workstation a member, durably, before it resolves. */
+    /** Persists the grant. Must be durable before it resolves. */
     save: (grant: Grant, terms: Terms) => Promise<void>;
-    /** To be shown and compared with a member's screen; the same again when they were confirmed. */
+    /** Displays the digits for comparison. Called again once they are confirmed. */
     compare: (shown: Readonly<{ shop: string; member: string; digits: string; confirmed: boolean }>) => void;
   }>;
 
 /**
- * Connects to a member and begins. Rejects with JoinDialError or LinkAddressError where nobody answers.
- * @param own the newcomer's key, and a certificate of it that it made itself
+ * Connects to a member and starts joining. Rejects with JoinDialError or TransportAddressError if it cannot
+ * connect.
+ * @param own the joiner's key and self-signed certificate
  */
 export async function joinAt(
   address: Address,
@@ -40,13 +41,13 @@ export async function joinAt(
     return join.handlers;
   });
   const [join] = opened;
-  if (join === undefined) throw new Error('links opened no connection');
+  if (join === undefined) throw new Error('dialJoin resolved without opening a connection');
   return join;
 }
 
 /**
- * One attempt over one connection. With digits it must have been started by a person: each is a guess for somebody in
- * the middle, and repeating it unasked would give away many.
+ * One join attempt over one connection. Never retry a digits attempt automatically: each one gives a man in
+ * the middle another guess.
  */
 export class Join {
   /** Never rejects. */
@@ -75,7 +76,7 @@ export class Join {
       },
       closed: () => this.#take({ type: 'closed' }),
     };
-    // Not at once: links know what becomes of the connection only after this has returned.
+    // Deferred, because the transport registers the handlers only after this returns.
     queueMicrotask(() =>
       this.#take(
         newcomer === null || member === null ? { type: 'unreadable', code: 'malformed' } : { type: 'start' },
@@ -83,12 +84,12 @@ export class Join {
     );
   }
 
-  /** Its user: the digits are the same on both screens. */
+  /** The user confirmed that the digits match. */
   confirm(): void {
     this.#take({ type: 'confirm' });
   }
 
-  /** Its user: they are not. */
+  /** The user reported that the digits differ. */
   differ(): void {
     this.#take({ type: 'differ' });
   }

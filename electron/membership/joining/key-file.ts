@@ -1,6 +1,6 @@
 /**
- * A key file: what lets workstations in with nobody at hand, put there by an installer. An invitation without
- * addresses, bound to one shop. JSON, so that whoever finds it can see what it is for and until when.
+ * A key file lets workstations join unattended, and is usually placed by an installer. It is an invitation
+ * without addresses, bound to one shop. It is JSON so that its purpose and expiry are readable.
  */
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
@@ -14,24 +14,24 @@ import { invitationIdOf, SECRET_BYTES } from './secrets.ts';
 
 const FORMAT = 1;
 const KIND = 'printraft shop key';
-/** The largest has less than 1 KiB. */
+/** Real key files are under 1 KiB. */
 const MAX_BYTES = 16 * 1024;
 
 const base64url = (minimum: number, maximum: number) =>
   z.string().refine((text) => {
     const bytes = Buffer.from(text, 'base64url');
     return bytes.length >= minimum && bytes.length <= maximum && bytes.toString('base64url') === text;
-  }, 'is not what belongs there');
+  }, 'must be base64url of the expected length');
 
 const Contents = z.strictObject({
-  /** The shop's name, for people. */
+  /** The shop's display name. */
   shop: requiredLine(80),
   clusterId: z.string().min(8).max(64),
-  /** Fingerprint of the shop's newest authority when the file was made, base64url. */
+  /** Fingerprint of the newest CA when the file was created, base64url. */
   authority: base64url(ANCHOR_BYTES, 32),
   /** base64url. */
   secret: base64url(SECRET_BYTES, SECRET_BYTES),
-  /** For people, by the wall clock of whoever made it: what counts is the shop's own time. */
+  /** Informational, by the creator's wall clock. Expiry is enforced in cluster time. */
   until: z.iso.datetime(),
 });
 
@@ -43,14 +43,13 @@ const File = z.strictObject({
   check: z.string(),
 });
 
-/** What a key file is made from. */
 export type KeyContents = Readonly<z.output<typeof Contents>>;
-/** `id`: what the shop calls it (`invitationIdOf`). */
+/** `id`: the invitation's ID in the roster (see `deriveInvitationId`). */
 export type KeyFile = KeyContents & Readonly<{ id: string }>;
 
 export type KeyFileFault = 'damaged' | 'newer' | 'unreadable' | 'missing' | 'notAKey';
 
-/** A key file cannot be used; the message is one sentence for the user. */
+/** A key file cannot be used. The message is shown to the user. */
 export class KeyFileError extends Troubled {
   override readonly name = 'KeyFileError';
   readonly fault: KeyFileFault;
@@ -61,7 +60,6 @@ export class KeyFileError extends Troubled {
   }
 }
 
-/** The file as text. */
 export function formatKeyFile(contents: KeyContents): string {
   const { shop, clusterId, authority, secret, until } = contents;
   const known = { shop, clusterId, authority, secret, until };
@@ -69,11 +67,11 @@ export function formatKeyFile(contents: KeyContents): string {
   return `${JSON.stringify({ kind: KIND, format: FORMAT, ...known, id, check: checkOf(known) }, null, 2)}\n`;
 }
 
-/** Reads such a text. Throws KeyFileError; `path` is how its sentence calls the file. */
+/** Throws KeyFileError. `path` is used only in error messages. */
 export function parseKeyFile(text: string, path: string): KeyFile {
   let value: unknown;
   try {
-    // Notepad puts a byte order mark in front.
+    // Notepad adds a byte order mark.
     value = JSON.parse(text.replace(/^\ufeff/, ''));
   } catch (cause) {
     throw damaged(path, cause);
@@ -91,12 +89,14 @@ export function parseKeyFile(text: string, path: string): KeyFile {
   return { ...contents, id };
 }
 
-/** Rejects with KeyFileError. Whatever its rights are: an installer may have put it there for everybody. */
+/**
+ * Rejects with KeyFileError. Ignores file permissions, since an installer may have made it world-readable.
+ */
 export async function readKeyFile(path: string): Promise<KeyFile> {
   return parseKeyFile(await readBounded(path), path);
 }
 
-/** What is longer is none, and is not read to its end. */
+/** Rejects a file over `MAX_BYTES` without reading all of it. */
 async function readBounded(path: string): Promise<string> {
   try {
     const handle = await open(path, 'r');

@@ -15,8 +15,8 @@ const hello: Frame = {
   nonce: hash,
 };
 
-describe('a frame', () => {
-  it('is read as it was written', () => {
+describe("parseFrame", () => {
+  it("round-trips valid frames", () => {
     const frames: Frame[] = [
       hello,
       { type: 'commitment', hash },
@@ -30,14 +30,14 @@ describe('a frame', () => {
     for (const frame of frames) expect(received(frame)).toEqual({ type: 'frame', frame });
   });
 
-  it('has names of one line, and of 80 characters at most', () => {
+  it("requires single-line names of at most 80 characters", () => {
     for (const name of ['', ' a', 'a\n', 'a\u202eb', 'x'.repeat(81), 'x'.repeat(10_000), '\ud800', 7, null])
       expect(read({ ...hello, name })).toEqual({ ok: false, code: 'malformed' });
     for (const name of ['<b>&"', 'x'.repeat(80), 'Büro 2', '工作室'])
       expect(read({ ...hello, name })).toMatchObject({ ok: true, frame: { name } });
   });
 
-  it('is bad where anything is missing, too much, or of another kind', () => {
+  it("rejects missing, extra and invalid fields", () => {
     for (const key of Object.keys(hello))
       expect(read({ ...hello, [key]: undefined })).toEqual({ ok: false, code: 'malformed' });
     for (const more of [
@@ -54,7 +54,7 @@ describe('a frame', () => {
       expect(read({ ...hello, ...more })).toEqual({ ok: false, code: 'malformed' });
   });
 
-  it('of another version says which side to update', () => {
+  it("reports which side to update on a version mismatch", () => {
     expect(read({ type: 'hello', protocol: 'printraft-join', version: 3, new: true })).toEqual({
       ok: false,
       code: 'updateMember',
@@ -62,7 +62,7 @@ describe('a frame', () => {
     expect(read({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateNewcomer' });
   });
 
-  it('is bad, and no more than that, whatever the bytes are', () => {
+  it("reports arbitrary values as malformed without throwing", () => {
     fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withTypedArray: true }), (value) => {
         expect(read(value)).toEqual({ ok: false, code: 'malformed' });
@@ -73,8 +73,8 @@ describe('a frame', () => {
   });
 });
 
-describe('a refusal', () => {
-  it('has one sentence for each reason, in words for makers', () => {
+describe("join rejections", () => {
+  it("have one distinct, jargon-free message per code", () => {
     const sentences = REFUSALS.map((code) => refusalSentence({ code }));
     expect(new Set(sentences).size).toBe(REFUSALS.length);
     for (const sentence of sentences) {
@@ -85,21 +85,21 @@ describe('a refusal', () => {
     }
   });
 
-  it('says how long to wait', () => {
+  it("include the wait time", () => {
     const after = (waitMs: number) => refusalSentence({ code: 'tooManyAttempts', waitMs });
     expect(after(1)).toContain('1 second.');
     expect(after(59_001)).toContain('60 seconds.');
     expect(after(3_600_000)).toContain('60 minutes.');
   });
 
-  it('of a later version is one all the same', () => {
+  it("map unknown codes from newer versions to failed", () => {
     expect(read({ type: 'refusal', code: 'somethingNew', more: 1 })).toEqual({
       ok: true,
       frame: { type: 'refusal', code: 'failed' },
     });
   });
 
-  it('by the roster is told in the same words', () => {
+  it("are derived from roster refusals", () => {
     expect(refusalOf({ code: 'invitationUsedUp', params: {} })).toEqual({ code: 'usedUp' });
     expect(refusalOf({ code: 'invitationExpired', params: {} })).toEqual({ code: 'expired' });
     expect(refusalOf({ code: 'removedId', params: { id: 'n' } })).toEqual({ code: 'removedId' });
@@ -107,8 +107,8 @@ describe('a refusal', () => {
   });
 });
 
-describe('the authorities in the terms', () => {
-  it('are the newest, as many as there is room for', () => {
+describe("newestThatFit", () => {
+  it("returns as many of the newest CA certificates as fit", () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 4_096 }), { maxLength: 100 }), (lengths) => {
         const all = lengths.map((length, at) => String(at).padEnd(length, 'x'));

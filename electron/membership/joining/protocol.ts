@@ -1,21 +1,13 @@
 /**
- * What newcomer and member say to each other (ALPN `printraft-join/1`), one frame a time, and how long each waits
- * for the other. Who sends what when is in `candidate.ts` and `host.ts`:
+ * Frames and timeouts of the join protocol (ALPN `printraft-join/1`). The state machines are in `joiner.ts`
+ * and `host.ts`.
  *
- *     newcomer                               member
- *     hello (id, name, nonce)       →
- *                                   ←        terms (shop, authorities, nonce, its proof)
- *     by digits:
- *     commitment                    →
- *                                   ←        commitment
- *     opening                       →
- *                                   ←        opening
- *     confirmation                  →        (and a member approves)
- *     by a secret:
- *     proof                         →
- *     either way:
- *                                   ←        grant, in parts
- *     acknowledgement               →
+ * 1. The joiner sends `hello` (ID, name, nonce).
+ * 2. The member sends `terms` (shop, CA chain, nonce, proof of the CA key).
+ * 3. With digits: both send `commitment`, then both send `opening`, the joiner first each time. The joiner
+ * sends `confirmation`, and a user approves on the member. With a secret: the joiner sends `proof`.
+ * 4. The member sends `grant`, in parts.
+ * 5. The joiner sends `acknowledgement`.
  */
 import { z } from 'zod';
 import { Id, requiredLine } from '../../../shared/domain/text.ts';
@@ -24,20 +16,22 @@ import { RefusalCode } from './refusal.ts';
 export const PROTOCOL = 'printraft-join';
 export const VERSION = 2;
 
-/** What authorities may take of the frame of terms, which links bound (`MAX_JOIN_FRAME`): the newest that fit are shown. */
+/** Space for CA certificates in the terms frame, which must stay under `MAX_JOIN_FRAME`. */
 export const MAX_AUTHORITIES_CHARS = 12 * 1024;
-/** A grant goes in parts, which together are less than links let wait for a slow peer. */
+/** A grant is sent in parts, whose total stays below the transport's backlog limit. */
 export const PART_BYTES = 12 * 1024;
 export const MAX_PARTS = 320;
 
-/** ms for the other side to say what comes next. */
+/** Timeout for the other side's next frame. */
 export const STEP_MS = 10_000;
-/** ms for people to compare digits, from when they are shown. */
+/** Time for users to compare the digits once they are shown. */
 export const COMPARE_MS = 180_000;
-/** ms for the shop to agree and to hand over. */
+/** Timeout for committing the admission and issuing the grant. */
 export const ADMIT_MS = 30_000;
 
-/** Trimmed already: both sides put the very same text into what they sign and hash. */
+/**
+ * Rejects untrimmed text rather than trimming it, because both sides must sign and hash identical strings.
+ */
 const trimmed = (text: z.ZodType<string, string>) =>
   z
     .string()
@@ -46,7 +40,7 @@ const trimmed = (text: z.ZodType<string, string>) =>
 
 /** 256 bits. */
 const Hash = z.string().regex(/^[\w-]{43}$/);
-/** ECDSA on P-256, both numbers. */
+/** ECDSA P-256 signature: r and s. */
 const Signature = z.string().regex(/^[\w-]{86}$/);
 const Certificate = z.string().min(1).max(4_096);
 const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
@@ -54,17 +48,20 @@ const Addresses = z.array(Address).max(8).readonly();
 const Name = trimmed(requiredLine(80));
 const ClusterId = z.string().regex(/^[!-~]{8,64}$/);
 
-/** What every version's hello and refusal have; the rest is read only of one's own version. */
+/** Hello fields common to all versions. The rest is parsed only if the version matches. */
 const Preface = z.object({ type: z.literal('hello'), protocol: z.literal(PROTOCOL), version: z.int() });
 
 const Hello = z.strictObject({
   type: z.literal('hello'),
   protocol: z.literal(PROTOCOL),
   version: z.literal(VERSION),
-  /** Schemas count code points; configurations and links count UTF-16 units, and would refuse every change that names a longer one. */
+  /**
+   * `Id` counts code points, but Raft configurations and the transport count UTF-16 units and would reject a
+   * longer ID.
+   */
   node: trimmed(Id).refine((id) => id.length <= 64),
   name: Name,
-  /** Where the newcomer listens for links. */
+  /** The joiner's transport addresses. */
   addresses: Addresses,
   nonce: Hash,
 });
@@ -74,9 +71,9 @@ const Terms = z.strictObject({
   type: z.literal('terms'),
   clusterId: ClusterId,
   shop: Name,
-  /** What the workstation that answers is called. */
+  /** Name of the responding workstation. */
   member: Name,
-  /** The shop's authorities, oldest first, as far as they fit; the newest proves itself. */
+  /** As many of the shop's CA certificates as fit, oldest first. The newest signs `proof`. */
   authorities: z.array(Certificate).min(1).max(64).readonly(),
   nonce: Hash,
   proof: Signature,
@@ -104,7 +101,7 @@ export type Part = z.output<typeof Part>;
 const Acknowledgement = z.strictObject({ type: z.literal('acknowledgement') });
 const RefusalFrame = z.object({
   type: z.literal('refusal'),
-  // A later version may have more of them.
+  // Newer versions may add codes.
   code: RefusalCode.catch('failed'),
   waitMs: z.number().nonnegative().max(86_400_000).optional(),
 });
@@ -122,20 +119,20 @@ const Frame = z.discriminatedUnion('type', [
 ]);
 export type Frame = Readonly<z.output<typeof Frame>>;
 
-/** What a newcomer gets once the shop has agreed. */
+/** The credentials and cluster details that a joiner receives on admission. */
 export const Grant = z
   .strictObject({
-    /** What the shop calls it: with a number behind where the name was taken. */
+    /** The assigned name, with a number appended if the requested one was taken. */
     name: Name,
-    /** Its certificate: DER, base64. */
+    /** The joiner's certificate, base64 DER. */
     leaf: Certificate,
-    /** The shop's authorities, oldest first; the last one signed the leaf. */
+    /** The shop's CA certificates, oldest first. The last one signed the leaf. */
     chain: z.array(Certificate).min(1).readonly(),
-    /** The key of the last of them: PKCS #8, base64. */
+    /** The newest CA's private key: PKCS #8, base64. */
     authorityKey: z.strictObject({ generation: z.int().nonnegative(), key: z.string().min(1).max(1_024) }),
-    /** The shop's first log entry, which the newcomer writes for itself. */
+    /** The shop's bootstrap entry, with which the joiner starts its own log. */
     founding: z.unknown(),
-    /** Where the members are. */
+    /** Addresses of the current members. */
     members: z
       .array(z.strictObject({ id: z.string().min(1).max(64), addresses: Addresses }))
       .max(100)
@@ -148,7 +145,7 @@ export type Read =
   | Readonly<{ ok: true; frame: Frame }>
   | Readonly<{ ok: false; code: 'malformed' | 'updateNewcomer' | 'updateMember' }>;
 
-/** What came over the connection, as links decoded it; never throws. */
+/** Validates a decoded frame. Never throws. */
 export function read(value: unknown): Read {
   const preface = Preface.safeParse(value);
   if (preface.success && preface.data.version !== VERSION)
@@ -157,7 +154,7 @@ export function read(value: unknown): Read {
   return frame.success ? { ok: true, frame: frame.data } : { ok: false, code: 'malformed' };
 }
 
-/** Null for what is too large to be handed over: a shop is once some 3,000 workstations have gone from it. */
+/** Returns null if the grant is too large, which happens after about 3,000 workstations have left a shop. */
 export function splitGrant(grant: Grant): Part[] | null {
   const bytes = Buffer.from(JSON.stringify(grant), 'utf8');
   const of = Math.ceil(bytes.length / PART_BYTES);
@@ -170,7 +167,7 @@ export function splitGrant(grant: Grant): Part[] | null {
   }));
 }
 
-/** Null for what is no grant. */
+/** Reassembles a grant. Returns null if it is invalid. */
 export function joinGrant(parts: readonly Uint8Array[]): Grant | null {
   try {
     return Grant.safeParse(JSON.parse(Buffer.concat(parts).toString('utf8'))).data ?? null;
@@ -179,7 +176,7 @@ export function joinGrant(parts: readonly Uint8Array[]): Grant | null {
   }
 }
 
-/** The newest authorities, as many as the terms have room for; oldest first. */
+/** Returns as many of the newest CA certificates as fit in the terms, oldest first. */
 export function newestThatFit(authorities: readonly string[]): readonly string[] {
   let chars = 0;
   const first = authorities.findLastIndex(

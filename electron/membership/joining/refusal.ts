@@ -1,4 +1,4 @@
-/** Why somebody does not get in. */
+/** Reasons why a join fails. */
 import { z } from 'zod';
 import {
   type JoinRefusal,
@@ -8,26 +8,26 @@ import {
 import type { RosterRefusal } from '../roster/types.ts';
 
 export const REFUSALS = [
-  // The invitation or the key file.
+  // Invitation or key file.
   'wrong',
   'expired',
   'usedUp',
   'revoked',
   'unknownInvitation',
   'otherShop',
-  // Digits.
+  // Digit comparison.
   'declined',
   'digitsDiffer',
   'interference',
   'cancelled',
-  // The shop.
+  // Admission by the cluster.
   'noMajority',
   'removedId',
   'idTaken',
   'keyTaken',
   'shopFull',
   'failed',
-  // The way there.
+  // Connection and protocol.
   'tooManyAttempts',
   'busy',
   'updateNewcomer',
@@ -43,12 +43,12 @@ export type RefusalCode = z.output<typeof RefusalCode>;
 
 export type Refusal = JoinRefusal;
 
-/** In English, as logs are. */
+/** Formats the rejection in English, for logs. */
 export function refusalSentence(refusal: Refusal): string {
   return memberSaid('notLetIn', { refusal }).sentence;
 }
 
-/** What the newcomer is told where the roster refused to admit it. */
+/** Maps a roster refusal to the rejection sent to the joiner. */
 export function refusalOf({ code }: RosterRefusal): Refusal {
   switch (code) {
     case 'invitationExpired':

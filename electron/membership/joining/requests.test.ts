@@ -9,8 +9,8 @@ const request = (id: string): JoinRequest => ({
   since: 0,
 });
 
-describe('the list of those who want in', () => {
-  it('tells of every change, oldest first', () => {
+describe("PendingJoinRequests", () => {
+  it("lists requests oldest first and notifies on every change", () => {
     const changed = vi.fn();
     const requests = new Requests(changed);
     const answers = { approve: vi.fn(), decline: vi.fn() };
@@ -23,7 +23,7 @@ describe('the list of those who want in', () => {
     expect(changed).toHaveBeenCalledTimes(3);
   });
 
-  it('passes an answer to exactly the request that was on the screen', () => {
+  it("routes a decision only to the request with that ID", () => {
     const requests = new Requests(() => undefined);
     const [one, other] = [1, 2].map(() => ({ approve: vi.fn(), decline: vi.fn() }));
     requests.add(request('r-1'), one!);

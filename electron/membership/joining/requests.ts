@@ -1,22 +1,25 @@
-/** Who wants in by digits and waits for a member: what the screens show, and what is said to it. */
+/** Join requests that are waiting for a user to compare the digits and approve. */
 
-/** How many wait at once: more than that no member can compare. */
+/** A user cannot reasonably compare more than this at once. */
 export const MAX_REQUESTS = 4;
 
 export type JoinRequest = Readonly<{
-  /** Of this request, and no other: an approval never reaches somebody else in its place. */
+  /** Unique per request, so that an approval cannot reach a different joiner. */
   id: string;
-  /** What the newcomer calls itself. */
+  /** The name that the joiner gave. */
   name: string;
-  /** Where it connected from. */
+  /** The joiner's source address. */
   host: string;
   digits: string;
-  /** When it began to wait: ms of the clock of whoever added it. */
+  /** When the request was added, in ms on the caller's clock. */
   since: number;
 }>;
 
 export type RequestAnswers = Readonly<{
-  /** @param by the member at whose screen it was approved @param operator by whom, where a name was picked */
+  /**
+   * @param by the member on which the request was approved
+   * @param operator the user who approved, if one is selected
+   */
   approve: (by: string, operator: string | undefined) => void;
   decline: () => void;
 }>;
@@ -25,7 +28,7 @@ export class Requests {
   readonly #waiting = new Map<string, Readonly<{ request: JoinRequest; answers: RequestAnswers }>>();
   readonly #changed: () => void;
 
-  /** @param changed called after every change of the list */
+  /** @param onChange called after every change to the list */
   constructor(changed: () => void) {
     this.#changed = changed;
   }
@@ -35,7 +38,7 @@ export class Requests {
     return [...this.#waiting.values()].map(({ request }) => request);
   }
 
-  /** Puts it on the list, from which it goes by `remove`. */
+  /** The request stays listed until `remove`. */
   add(request: JoinRequest, answers: RequestAnswers): void {
     this.#waiting.set(request.id, { request, answers });
     this.#changed();
@@ -45,7 +48,7 @@ export class Requests {
     if (this.#waiting.delete(id)) this.#changed();
   }
 
-  /** Whether it was still there. */
+  /** Returns false if the request is no longer pending. */
   approve(id: string, by: string, operator?: string): boolean {
     return this.#answer(id, (answers) => answers.approve(by, operator));
   }

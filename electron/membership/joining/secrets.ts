@@ -1,9 +1,9 @@
 /**
- * The secret in an invitation or a key file, and how a newcomer proves that it has it.
+ * Proof of possession of the secret in an invitation or key file.
  *
- * The shop keeps a public key that follows from the secret, and no key that could be used to prove anything: the
- * roster is on every disk, in every backup, and still on a machine that was removed, and none of these may let
- * anybody in. So the proof is a signature (ECDSA on P-256 over SHA-256), and not a MAC.
+ * The shop stores only a public key derived from the secret. The roster is on every disk, in every backup and
+ * on removed machines, so it must not contain anything that allows joining. The proof is therefore a
+ * signature (ECDSA P-256 with SHA-256) rather than a MAC.
  */
 import {
   createECDH,
@@ -15,7 +15,7 @@ import {
   verify,
 } from 'node:crypto';
 
-/** 128 bits: nobody guesses it, so the derived public key gives it away to nobody. */
+/** 128 bits, so the secret cannot be brute-forced from its public key. */
 export const SECRET_BYTES = 16;
 
 const CURVE = 'prime256v1';
@@ -24,18 +24,18 @@ const ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551
 const POINT_BYTES = 65;
 const FORMAT = 'ieee-p1363';
 
-/** How the shop calls it, in its list and in proofs; the secret does not follow from it. */
+/** Derives the ID used in the roster and in proofs. It does not reveal the secret. */
 export function invitationIdOf(secret: Uint8Array): string {
   const hash = createHash('sha256').update('printraft invitation id').update(secret).digest('hex');
   return `i-${hash.slice(0, 24)}`;
 }
 
-/** What the roster keeps of it: a public key, 87 characters of base64url. */
+/** Derives the public key stored in the roster: 87 characters of base64url. */
 export function verifierOf(secret: Uint8Array): string {
   return keysOf(secret).point.toString('base64url');
 }
 
-/** Proves to whoever has the verifier that this side has the secret, for exactly this transcript. */
+/** Signs the transcript to prove possession of the secret. */
 export function prove(secret: Uint8Array, transcript: Uint8Array): string {
   const { scalar, point } = keysOf(secret);
   const key = createPrivateKey({
@@ -45,7 +45,7 @@ export function prove(secret: Uint8Array, transcript: Uint8Array): string {
   return sign('sha256', transcript, { key, dsaEncoding: FORMAT }).toString('base64url');
 }
 
-/** Whether that is a proof of the verifier's secret for this transcript. Garbage is none, and never throws. */
+/** Verifies a proof for this transcript. Returns false for malformed input and never throws. */
 export function isProof(verifier: string, transcript: Uint8Array, proof: string): boolean {
   const point = Buffer.from(verifier, 'base64url');
   if (point.length !== POINT_BYTES) return false;
@@ -58,7 +58,9 @@ export function isProof(verifier: string, transcript: Uint8Array, proof: string)
   }
 }
 
-/** 128 bits more than the order has, so that the remainder is as good as uniform (FIPS 186-5 A.2.1). */
+/**
+ * Derives 128 bits more than the group order has, so that the modulo bias is negligible (FIPS 186-5 A.2.1).
+ */
 function keysOf(secret: Uint8Array): { scalar: Buffer; point: Buffer } {
   const wide = Buffer.from(hkdfSync('sha256', secret, '', 'printraft invitation key', 48));
   const scalar = Buffer.from(

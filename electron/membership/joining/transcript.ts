@@ -1,20 +1,21 @@
 /**
- * What both sides of a connection know of it, as bytes to be signed, hashed and compared: canonical, so that they
- * are the same on both sides, and each with its purpose in front, so that none can stand for another.
+ * Encodes the handshake transcript for signing and hashing. The encoding is canonical, so both sides get the
+ * same bytes, and includes a purpose for domain separation.
  */
 import { createHash } from 'node:crypto';
 import { canonical } from '../../../shared/domain/canonical.ts';
 import { PROTOCOL, VERSION } from './protocol.ts';
 
 /**
- * One connection, by the keys at both of its ends (fingerprints of the certificates that TLS was spoken with, as this
- * side saw them): somebody in the middle has other keys, and so makes another binding for each side.
+ * Identifies a connection by the TLS key fingerprints at both ends, as this side saw them. A man in the
+ * middle has different keys, so each side gets a different binding. The field names are part of the
+ * transcript.
  */
 export type Binding = Readonly<{
   clusterId: string;
   newcomer: Readonly<{ node: string; name: string; key: string }>;
   memberKey: string;
-  /** From hello and terms: nothing that was said on an earlier connection fits this one. */
+  /** From the hello and the terms. They prevent replay from an earlier connection. */
   newcomerNonce: string;
   memberNonce: string;
 }>;

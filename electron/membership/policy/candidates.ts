@@ -1,15 +1,15 @@
-/** Who can vote, and who is the best to: a learner that may become a voter, a voter that may go on as one. */
+/** Decides which members are eligible to vote, and ranks them. */
 import type { NodeId } from '../../raft/types.ts';
 import { stableFor } from './stability.ts';
 import type { Knowledge, MemberFacts, PolicyRules } from './types.ts';
 
-/** Whether the shop can count on it now: what a voter has to be for a majority to work. */
+/** Whether the member can currently be relied on for a quorum. */
 export function isWorking(member: MemberFacts, { self }: Knowledge): boolean {
   const here = member.online || member.id === self;
   return here && !member.quitting && !member.leaving && member.readsVersion && !member.damaged;
 }
 
-/** Whether it has (almost) the whole log. */
+/** Whether the member is within `lag` entries of the leader. */
 export function isClose(
   { id, match }: MemberFacts,
   { self, lastIndex }: Knowledge,
@@ -18,7 +18,7 @@ export function isClose(
   return id === self || lastIndex - match <= lag;
 }
 
-/** Whether a learner may vote: working, stable, and with (almost) the whole log for long enough. */
+/** Whether a learner can be promoted: healthy, stable and caught up for long enough. */
 export function isCandidate(member: MemberFacts, knowledge: Knowledge, rules: PolicyRules): boolean {
   const { now, configuration } = knowledge;
   const { id, since, flaps, caughtUpSince } = member;
@@ -29,10 +29,9 @@ export function isCandidate(member: MemberFacts, knowledge: Knowledge, rules: Po
 }
 
 /**
- * The best first: who covers a failure domain that no voter covers, then pinned as always-on, presence, mains
- * power, position in the log, id. Each one chosen covers its domain for those after it.
- *
- * @param staying who votes beside them
+ * Sorts best first by: covering a new failure domain, pinned as always on, presence, mains power, log
+ * position, ID. Each pick covers its domain for the following ones.
+ * @param staying the voters that remain
  */
 export function ranked(among: readonly MemberFacts[], staying: readonly MemberFacts[]): MemberFacts[] {
   const covered = new Set(staying.map(({ failureDomain }) => failureDomain));

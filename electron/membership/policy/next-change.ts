@@ -1,7 +1,6 @@
 /**
- * The one next change of who votes and who learns (docs/membership.md, "Who votes"), with its reason: a pure function
- * from what the leader knows. It brings the configuration to the roster; the core (`electron/raft/`) carries
- * one change at a time out.
+ * Pure function from the leader's view to the next change of voters and learners, with its reasons. It
+ * reconciles the Raft configuration with the roster, one change at a time.
  */
 import type { NodeId } from '../../raft/types.ts';
 import { isClose, isWorking, ranked } from './candidates.ts';
@@ -11,13 +10,14 @@ import { canWrite, isSettled, majorityOf, planVoters, type VoterPlan } from './v
 
 const NOTHING: Decision = { change: null, reasons: [], handOverTo: null };
 
-/** What to propose now, or what is waited for. To be asked of a leader only. */
+/** Returns the change to propose now, or the reasons for waiting. Call only on the leader. */
 export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRules): Decision {
   const { configuration, configurationCommitted, appliedOwnTerm, configurationIndex } = knowledge;
-  // One change in flight.
+  // Only one change may be in flight.
   if (configuration.outgoing.length > 0 || !configurationCommitted) return NOTHING;
-  // Raft's own condition (Raft §6, as corrected in 2015): what earlier leaders changed is settled by then.
-  // Applied, and not only committed: a past roster would put out who came since, and take back who went.
+  // A leader must commit an entry of its own term before changing the configuration (Raft §6, as corrected in
+  // 2015). The entry must also be applied, because a stale roster would drop new members and restore removed
+  // ones.
   if (!appliedOwnTerm) return { change: null, reasons: [], handOverTo: successor(knowledge, rules) };
   const plan = planVoters(knowledge, rules);
   const voters = plan.voters.map(({ id }) => id);
@@ -34,9 +34,9 @@ export function nextChange(knowledge: Knowledge, rules: PolicyRules = defaultRul
 }
 
 /**
- * Whom the lead is handed to (dissertation §3.10): by a leader that is about to go, and goes on voting; and where a
- * member has got back what its disk had forgotten, since it may vote again, or at all, only under a leader that was
- * elected after that (`raft/damage.ts`).
+ * Picks a target for leadership transfer (dissertation §3.10). One is needed if the leader is quitting but
+ * stays a voter, or if a member's damaged log has been repaired, because that member may vote only under a
+ * leader elected after the repair.
  */
 function successor(knowledge: Knowledge, rules: PolicyRules): NodeId | null {
   const { members, self, configuration } = knowledge;
@@ -47,7 +47,7 @@ function successor(knowledge: Knowledge, rules: PolicyRules): NodeId | null {
       member.id !== self && configuration.voters.includes(member.id) && isWorking(member, knowledge),
   );
   const close = able.filter((member) => isClose(member, knowledge, rules));
-  // Only who has to go hands over to one that has to be brought up to date first.
+  // Only a quitting leader falls back to a target that has to catch up first.
   return ranked(close.length > 0 || !goes ? close : able, [])[0]?.id ?? null;
 }
 
@@ -97,7 +97,7 @@ function waiting({ voters, departures, removalNeeds }: VoterPlan, knowledge: Kno
       kind: 'removalWaits',
       who: names(removed),
       needed: majorityOf(removalNeeds.length),
-      // Where no voter would be left, any one of those who stay will do.
+      // If no voter would remain, any remaining member will do.
       of: names(removalNeeds.length > 0 ? removalNeeds : knowledge.members.filter(({ leaving }) => !leaving)),
     });
   for (const { member, why } of departures) {

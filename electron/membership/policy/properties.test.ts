@@ -10,7 +10,7 @@ import { defaultRules, type Knowledge, type MemberFacts } from './types.ts';
 
 const IDS = Array.from('ABCDEFGHIJ');
 
-/** Somebody in whatever state, though rather well. */
+/** An arbitrary member, biased towards healthy. */
 const Facts: fc.Arbitrary<Omit<MemberFacts, 'id' | 'name'>> = fc.record({
   pinned: fc.boolean(),
   leaving: seldom(),
@@ -31,7 +31,7 @@ function seldom(): fc.Arbitrary<boolean> {
   return fc.nat(9).map((n) => n === 0);
 }
 
-/** Whatever a leader can find itself in. */
+/** An arbitrary policy input. */
 const Known: fc.Arbitrary<Knowledge> = fc
   .record({
     facts: fc.array(Facts, { minLength: 1, maxLength: IDS.length }),
@@ -70,7 +70,7 @@ type Seen = Readonly<{
   removal: boolean;
 }>;
 
-/** Holds of every change that is proposed in whatever situation. */
+/** Asserts a property of every change proposed for any input. */
 function always(holds: (seen: Seen) => void): void {
   fc.assert(
     fc.property(Known, (known) => {
@@ -87,8 +87,8 @@ function always(holds: (seen: Seen) => void): void {
   );
 }
 
-describe('In whatever situation', () => {
-  it('a change names at least one voter, nobody twice, and only members', () => {
+describe("nextChange properties", () => {
+  it("names at least one voter, no duplicates and only members", () => {
     always(({ known, voters, learners }) => {
       const named = [...voters, ...learners];
       expect(voters.length).toBeGreaterThan(0);
@@ -97,7 +97,7 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('a change changes something, and has a reason in words', () => {
+  it("always changes the configuration and gives a readable reason", () => {
     always(({ known, voters, learners }) => {
       const sorted = (ids: readonly string[]) => [...ids].sort().join('');
       const { configuration } = known;
@@ -109,32 +109,32 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('an even number of voters never comes about', () => {
+  it("never moves to an even number of voters", () => {
     always(({ known, voters }) => {
       const before = known.configuration.voters.length;
       if (voters.length % 2 === 0) expect(voters.length).toBe(before);
     });
   });
 
-  it('only a removal lowers the number of voters', () => {
+  it("reduces the number of voters only for a removal", () => {
     always(({ known, voters, removal }) => {
       if (!removal) expect(voters.length).toBeGreaterThanOrEqual(known.configuration.voters.length);
     });
   });
 
-  it('never more than five vote', () => {
+  it("never exceeds five voters", () => {
     always(({ voters }) => {
       expect(voters.length).toBeLessThanOrEqual(5);
     });
   });
 
-  it('for whoever votes no longer, but for a removal, somebody else does', () => {
+  it("replaces every demoted voter, except in a removal", () => {
     always(({ incoming, outgoing, removal }) => {
       if (!removal) expect(incoming.length).toBeGreaterThanOrEqual(outgoing.length);
     });
   });
 
-  it('nobody that is well loses its vote, but where a removal lowers the number', () => {
+  it("never demotes a healthy voter, except in a removal", () => {
     always(({ known, outgoing, removal }) => {
       if (removal) return;
       for (const { leaving, quitting, online, since } of outgoing)
@@ -142,7 +142,7 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('nobody is promoted that lags, quits, leaves, is unstable, forgetful, too old, or has not learned', () => {
+  it("promotes only healthy, stable, caught-up learners", () => {
     always(({ known, incoming }) => {
       for (const one of incoming) {
         expect(one).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
@@ -155,7 +155,7 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('a change that works before it is made works after it: a majority of those who vote then is there', () => {
+  it("never loses an online quorum", () => {
     always(({ known, voters, outgoing, incoming }) => {
       if (outgoing.length + incoming.length === 0) return;
       const isThere = (id: string) => known.members.some((one) => one.id === id && one.online);
@@ -164,20 +164,20 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('whoever leaves is not in it, unless it goes on voting', () => {
+  it("never keeps a leaving member as a learner", () => {
     always(({ known, learners }) => {
       for (const { id, leaving } of known.members) if (leaving) expect(learners).not.toContain(id);
     });
   });
 
-  it('nothing is proposed while a change is in flight, or before anything of the own term is committed', () => {
+  it("proposes nothing while a change is in flight or before applying an entry of its own term", () => {
     always(({ known }) => {
       expect(known.configuration.outgoing).toEqual([]);
       expect(known).toMatchObject({ configurationCommitted: true, appliedOwnTerm: true });
     });
   });
 
-  it('a new leader judges nobody: it only does what was asked for (edge case 37)', () => {
+  it("swaps only leaving or quitting voters during the grace period", () => {
     always(({ known, incoming, outgoing }) => {
       if (known.now - known.leadingSince >= defaultRules.grace) return;
       expect(incoming.length).toBe(outgoing.length);
@@ -185,7 +185,7 @@ describe('In whatever situation', () => {
     });
   });
 
-  it('a leader hands over only when it quits or a vote is missing, only to a voter that stays, and not with a change', () => {
+  it("transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change", () => {
     fc.assert(
       fc.property(Known, (known) => {
         const { change, handOverTo } = nextChange(known);
@@ -203,7 +203,7 @@ describe('In whatever situation', () => {
     );
   });
 
-  it('the same knowledge gives the same decision, in whatever order members are known', () => {
+  it("is deterministic and independent of member order", () => {
     fc.assert(
       fc.property(Known, (known) => {
         const reversed = { ...known, members: [...known.members].reverse() };
@@ -213,7 +213,7 @@ describe('In whatever situation', () => {
     );
   });
 
-  it('change after change it comes to rest, within three, and is then quiet', () => {
+  it("converges within three changes", () => {
     fc.assert(
       fc.property(Known, (known) => {
         let now: Knowledge = {
@@ -233,7 +233,7 @@ describe('In whatever situation', () => {
   });
 });
 
-/** What is known once that change is committed; a leader that votes no longer has handed over. */
+/** Returns the input after the change commits. A demoted leader has transferred leadership. */
 function carriedOut(
   known: Knowledge,
   change: NonNullable<ReturnType<typeof nextChange>['change']>,

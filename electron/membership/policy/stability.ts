@@ -1,26 +1,25 @@
-/** How long a peer has been there, and how often it went: from events, without a clock. Times in monotonic ms. */
+/** Tracks a peer's uptime and disconnects. Pure; times are monotonic ms. */
 import type { PolicyRules } from './types.ts';
 
 /** One peer's connection, as one node sees it. */
 export type Stability = Readonly<{
   online: boolean;
-  /** Of the present state. */
+  /** When the current state began. */
   since: number;
-  /** When it was lost, oldest first; no more than matter. */
+  /** Times of recent disconnects, oldest first. */
   losses: readonly number[];
 }>;
 
-/** A loss counts for this long: going home in the evening is no flapping in the morning. */
+/** How long a disconnect counts, so that shutting down overnight is not flapping. */
 const RECENT = 3_600_000;
-/** More than this many change nothing: the doubling has reached its end. */
+/** More would make no difference, since the backoff is capped. */
 const MAX_LOSSES = 16;
 
-/** A peer of which nothing is known but whether it is there. */
 export function firstSeen(online: boolean, now: number): Stability {
   return { online, since: now, losses: [] };
 }
 
-/** A connection came or went; told again of the present state, nothing changes. */
+/** Records a connect or disconnect. Repeating the current state has no effect. */
 export function observed(known: Stability, online: boolean, now: number): Stability {
   if (online === known.online) return known;
   const recent = known.losses.filter((at) => now - at < RECENT);
@@ -28,12 +27,12 @@ export function observed(known: Stability, online: boolean, now: number): Stabil
   return { online, since: now, losses };
 }
 
-/** Losses that count at this time. */
+/** Counts the recent disconnects. */
 export function flaps({ losses }: Stability, now: number): number {
   return losses.filter((at) => now - at < RECENT).length;
 }
 
-/** How long a peer with so many recent losses must have been online to be stable. */
+/** Returns how long a peer with this many recent disconnects must be online to count as stable. */
 export function stableFor(
   losses: number,
   { stable, stableAtMost }: Pick<PolicyRules, 'stable' | 'stableAtMost'>,
@@ -41,7 +40,7 @@ export function stableFor(
   return Math.min(stable * 2 ** losses, stableAtMost);
 }
 
-/** Since when a peer is close to the log's end; told each time that anything of it is heard. */
+/** Returns when the peer caught up with the log, or null if it is lagging. Call on every progress update. */
 export function caughtUpSince(
   before: number | null,
   lag: number,

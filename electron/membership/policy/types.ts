@@ -1,44 +1,44 @@
-/** What the policy decides by, and what it decides. Plain data; times in monotonic ms of the leader. */
+/** Input and output of the voter policy. Plain data; times are the leader's monotonic ms. */
 import type { Configuration, Index, NodeId } from '../../raft/types.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
 
-/** What the leader knows of one member of the roster, itself included. */
+/** The leader's view of one roster member, which may be itself. */
 export type MemberFacts = Readonly<{
   id: NodeId;
   name: string;
-  /** Somebody says that it is always on. */
+  /** A user marked the member as always on. */
   pinned: boolean;
-  /** It is being removed, or has asked to leave. */
+  /** The member is being removed or has asked to leave. */
   leaving: boolean;
-  /** It has said that it is about to quit or to sleep. */
+  /** The member is about to quit or sleep. */
   quitting: boolean;
   online: boolean;
-  /** Since when it is online, or silent. */
+  /** When `online` last changed. */
   since: number;
-  /** Recent losses of its connection (`stability.ts`). */
+  /** Number of recent disconnects (see `stability.ts`). */
   flaps: number;
-  /** Up to here its disk is known to hold the leader's log. */
+  /** Highest log index known to be on the member's disk. */
   match: Index;
-  /** Since when it is close to the log's end; null: it is not. */
+  /** When the member caught up with the log, or null if it is lagging. */
   caughtUpSince: number | null;
-  /** It can read what the cluster's version writes. */
+  /** The member supports the cluster's rules version. */
   readsVersion: boolean;
-  /** Its disk has forgotten something that it has not got back yet, so it must not vote. */
+  /** The member lost log data and must not vote until it is repaired. */
   damaged: boolean;
-  /** What fails as one: a room, a power circuit. Null: unknown. */
+  /** A group that fails together, such as a room or power circuit. Null if unknown. */
   failureDomain: string | null;
   /** On mains power; null: unknown. */
   mains: boolean | null;
-  /** Share of the last 14 days that it was there, 0 … 1 (`roster/presence.ts`). */
+  /** Fraction of the last 14 days spent online, 0 to 1 (see `roster/presence.ts`). */
   presence: number;
 }>;
 
-/** What the leader knows. */
+/** The leader's view of the cluster. */
 export type Knowledge = Readonly<{
   now: number;
   self: NodeId;
   leadingSince: number;
-  /** It has committed and applied an entry of its own term; until then `members` may be those of the shop's past. */
+  /** The leader has applied an entry of its own term. Until then `members` may be stale. */
   appliedOwnTerm: boolean;
   configuration: Configuration;
   configurationIndex: Index;
@@ -48,7 +48,7 @@ export type Knowledge = Readonly<{
   members: readonly MemberFacts[];
 }>;
 
-/** For `reconfigure`: who votes and who learns next, decided on the configuration at `basedOn`. */
+/** The next voters and learners, based on the configuration at index `basedOn`. */
 export type MembershipChange = Readonly<{
   basedOn: Index;
   voters: readonly NodeId[];
@@ -57,25 +57,25 @@ export type MembershipChange = Readonly<{
 
 export type Decision =
   | Readonly<{ change: MembershipChange; reasons: readonly Reason[]; handOverTo: null }>
-  /** `reasons`: what is waited for; `handOverTo`: who is to lead, for this leader is about to go. */
+  /** `reasons`: what the policy is waiting for. `handOverTo`: the target of a leadership transfer, if any. */
   | Readonly<{ change: null; reasons: readonly Reason[]; handOverTo: NodeId | null }>;
 
-/** The numbers of the policy; times in ms. */
+/** Policy thresholds. Times are in ms. */
 export type PolicyRules = Readonly<{
-  /** A new leader judges nobody before it has led for this long. */
+  /** A new leader makes no decisions based on liveness for this long. */
   grace: number;
-  /** A voter that is silent for this long is swapped, where somebody can vote instead. */
+  /** A voter offline for this long is swapped if there is a replacement. */
   silent: number;
-  /** Online for this long is stable; doubled for each recent loss, up to `stableAtMost`. */
+  /** Uptime needed to count as stable. Doubles with each recent disconnect, up to `stableAtMost`. */
   stable: number;
   stableAtMost: number;
-  /** Caught up: at most this many entries behind … */
+  /** Maximum number of entries that a caught-up member may be behind. */
   lag: number;
-  /** … for one election timeout. */
+  /** How long a learner must stay caught up: one election timeout. */
   caughtUp: number;
-  /** Five vote from this many members on … */
+  /** Number of members needed for five voters. */
   membersForFive: number;
-  /** … that were there for this share of 14 days. */
+  /** Minimum presence of each of those members. */
   presenceForFive: number;
 }>;
 

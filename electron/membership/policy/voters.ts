@@ -1,6 +1,6 @@
 /**
- * Who is to vote next: departures first (whoever is removed, about to quit, or silent), each for the best that can
- * vote instead; then, if nobody departs, more voters where there are enough for them.
+ * Plans the next voter set. Departing voters (removed, quitting or offline) are replaced by the best
+ * learners. If none is departing, the set grows when enough learners are eligible.
  */
 import type { NodeId } from '../../raft/types.ts';
 import { isCandidate, isClose, isWorking, ranked } from './candidates.ts';
@@ -13,7 +13,7 @@ export type VoterPlan = Readonly<{
   voters: readonly MemberFacts[];
   /** The most urgent first. */
   departures: readonly Departure[];
-  /** Too few of those who would vote then are there, so the removals wait for a majority of these. */
+  /** If set, removals are blocked until a majority of these prospective voters is available. */
   removalNeeds: readonly MemberFacts[] | null;
 }>;
 
@@ -37,18 +37,17 @@ export function planVoters(knowledge: Knowledge, rules: PolicyRules): VoterPlan 
   return { departures, ...lowered(next, knowledge, rules) };
 }
 
-/** A majority of so many voters. */
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** Whether enough of these would be left to write, once those that are about to quit have gone. */
+/** Whether a quorum remains once the quitting voters have gone. */
 export function canWrite(voters: readonly MemberFacts[], { self }: Knowledge): boolean {
   const left = voters.filter(({ id, online, quitting }) => (online || id === self) && !quitting);
   return left.length >= majorityOf(voters.length);
 }
 
-/** Whoever votes and is not in the roster was removed from it. */
+/** A voter that is missing from the roster is treated as removed. */
 function factsOf({ members, now }: Knowledge, id: NodeId): MemberFacts {
   return members.find((member) => member.id === id) ?? { ...GONE, id, name: id, since: now };
 }
@@ -68,7 +67,7 @@ const GONE = {
   presence: 0,
 };
 
-/** It has led for long enough to know who is there (consensus: a new leader's failure detector). */
+/** Whether the leader has led long enough for its failure detector to be reliable. */
 export function isSettled({ now, leadingSince }: Knowledge, { grace }: PolicyRules): boolean {
   return now - leadingSince >= grace;
 }
@@ -90,7 +89,7 @@ function departuresOf(
     );
 }
 
-/** What was asked for needs no judgement, and no waiting for it; silence does. */
+/** Requested departures apply immediately. Being offline counts only after the grace period. */
 function whyDeparts(member: MemberFacts, knowledge: Knowledge, rules: PolicyRules): Why | null {
   if (member.leaving) return { kind: 'leaving' };
   if (member.quitting) return { kind: 'quitting' };
@@ -99,7 +98,7 @@ function whyDeparts(member: MemberFacts, knowledge: Knowledge, rules: PolicyRule
   return isSettled(knowledge, rules) ? { kind: 'silent', forMs } : null;
 }
 
-/** 1 → 3, 3 → 5, and from an even number to the next odd one; all at once, or not yet. */
+/** Returns the learners to promote: 1 → 3, 3 → 5, or even to the next odd number. All or nothing. */
 function growth(
   size: number,
   candidates: readonly MemberFacts[],
@@ -114,15 +113,15 @@ function growth(
 }
 
 /**
- * Members that vote are removed, and nobody can vote instead. An odd number of the others go on, if a majority
- * of them works: two of two would stop with either.
+ * Removes voters that have no replacement. Keeps an odd number of the others, since two voters tolerate no
+ * failure, provided that a majority of them is healthy.
  */
 function lowered(
   next: readonly MemberFacts[],
   knowledge: Knowledge,
   rules: PolicyRules,
 ): Pick<VoterPlan, 'voters' | 'removalNeeds'> {
-  // Who else could vote is not known before that.
+  // A replacement may still turn up during the grace period.
   if (!isSettled(knowledge, rules)) return { voters: next, removalNeeds: null };
   const others = next.filter(({ leaving }) => !leaving);
   const isReady = (member: MemberFacts) => isWorking(member, knowledge) && isClose(member, knowledge, rules);

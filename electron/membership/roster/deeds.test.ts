@@ -6,7 +6,7 @@ import { EMPTY_ROSTER, type Roster, type RosterCommand } from './types.ts';
 const member = (id: string, name: string) => ({ id, name, key: `key-of-${id}-0123456789`, addresses: [] });
 const context = { age: 0, isConfigured: () => true };
 
-it('what people do about who belongs is told by names, once, and nothing that workstations do by themselves', () => {
+it("creates one audit event per user action, and none for automatic or repeated commands", () => {
   const first = applyRoster(
     { ...EMPTY_ROSTER, members: [] },
     { type: 'roster.invite', id: 'i-0', label: '', kind: 'keyFile', verifier: 'v', uses: null, forMs: 9_000 },

@@ -1,16 +1,16 @@
-/** What people do about who belongs to the shop, as it goes on record beside what they do with its records. */
+/** Turns users' membership changes into events for the activity log. */
 import { memberOf } from './roster.ts';
 import type { Roster, RosterCommand } from './types.ts';
 
-/** `action` as an activity has it; `about`: the workstation's name, or what an invitation is for. */
+/** `action`: the activity's action. `about`: the workstation's name or the invitation's label. */
 export type Deed = Readonly<{
   action: string;
   about: string;
-  /** The workstation that did it, where that is not the one that had it written down. */
+  /** The acting workstation, if it is not the one that submitted the command. */
   at?: string;
 }>;
 
-/** @returns null where nothing changed, and of what workstations tell each other by themselves */
+/** Returns null if nothing changed or the command is an automatic one. */
 export function deedOf(before: Roster, after: Roster, command: RosterCommand): Deed | null {
   const [was, is] =
     'id' in command ? [memberOf(before, command.id), memberOf(after, command.id)] : [null, null];

@@ -4,49 +4,49 @@ import { EMPTY_PRESENCE, PRESENCE_HOURS, PresenceLog, presenceOf, sampled } from
 
 const everybody = ['A', 'B', 'C'];
 
-/** So many hours in a row, from `first` on. */
+/** Adds samples for `count` consecutive hours, starting at `first`. */
 function hours(log: PresenceLog, first: number, count: number, online: readonly string[]): PresenceLog {
   for (let hour = first; hour < first + count; hour++)
     log = sampled(log, { hour, online, members: everybody });
   return log;
 }
 
-describe('Presence', () => {
-  it('is the share of 14 days', () => {
+describe("presence", () => {
+  it("is the fraction of 14 days spent online", () => {
     const log = hours(hours(EMPTY_PRESENCE, 0, 84, ['A', 'B']), 84, 252, ['A']);
     expect(everybody.map((id) => presenceOf(log, id))).toEqual([1, 0.25, 0]);
   });
 
-  it('of a new shop is small: nobody was there for long', () => {
+  it("is low in a new shop", () => {
     expect(presenceOf(hours(EMPTY_PRESENCE, 0, 24, ['A']), 'A')).toBeCloseTo(1 / 14);
   });
 
-  it('of somebody unknown is none', () => {
+  it("is zero for an unknown member", () => {
     expect(presenceOf(EMPTY_PRESENCE, 'A')).toBe(0);
   });
 
-  it('forgets what is older', () => {
+  it("drops samples older than 14 days", () => {
     const log = hours(hours(EMPTY_PRESENCE, 0, PRESENCE_HOURS, ['A']), PRESENCE_HOURS, 84, ['B']);
     expect(everybody.map((id) => presenceOf(log, id))).toEqual([0.75, 0.25, 0]);
   });
 
-  it('does not count hours without a sample: nobody led, so nobody knows', () => {
+  it("ignores hours without a sample", () => {
     const log = hours(hours(EMPTY_PRESENCE, 0, 168, ['A']), 5_000, 168, ['A']);
     expect(presenceOf(log, 'A')).toBe(1);
   });
 
-  it('takes an hour that two leaders sampled once: there is who was there in either', () => {
+  it("merges two samples of the same hour", () => {
     const once = sampled(EMPTY_PRESENCE, { hour: 3, online: ['A'], members: everybody });
     const twice = sampled(once, { hour: 3, online: ['B'], members: everybody });
     expect(everybody.map((id) => presenceOf(twice, id) * PRESENCE_HOURS)).toEqual([1, 1, 0]);
   });
 
-  it('takes nothing from a sample that comes late', () => {
+  it("ignores a late sample", () => {
     const log = hours(EMPTY_PRESENCE, 7, 1, ['A']);
     expect(sampled(log, { hour: 6, online: ['B'], members: everybody })).toBe(log);
   });
 
-  it('forgets who belongs no more', () => {
+  it("drops former members", () => {
     const log = hours(EMPTY_PRESENCE, 0, 5, everybody);
     const next = sampled(log, { hour: 5, online: everybody, members: ['A', 'B'] });
     expect(next.members.map(([id]) => id)).toEqual(['A', 'B']);
@@ -60,7 +60,7 @@ describe('Presence', () => {
     }),
   );
 
-  it('has one form, which passes its own schema, and does not grow beyond 336 bits a member', () => {
+  it("is canonical, passes its schema and stays at 336 bits per member", () => {
     fc.assert(
       fc.property(Samples, (samples) => {
         const log = samples.reduce(sampled, EMPTY_PRESENCE);
@@ -72,7 +72,7 @@ describe('Presence', () => {
     );
   });
 
-  it('does not depend on the order in which members are named', () => {
+  it("is independent of member order", () => {
     fc.assert(
       fc.property(Samples, (samples) => {
         const reversed = samples.map((sample) => ({
@@ -85,7 +85,7 @@ describe('Presence', () => {
     );
   });
 
-  it('refuses what is not in its form', () => {
+  it("rejects non-canonical data", () => {
     const bits = '0'.repeat(83) + '1';
     const rows = (...members: unknown[]) => PresenceLog.safeParse({ hour: 1, members }).success;
     expect(rows(['A', bits], ['B', bits])).toBe(true);

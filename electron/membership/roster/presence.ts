@@ -1,34 +1,34 @@
 /**
- * Who was there in the last 14 days: one bit an hour for each member, said by the leader as a sample and folded into
- * the roster. Hours without a leader have no sample and do not count. Pure.
+ * Tracks which members were online over the last 14 days, as one bit per member and hour. The leader submits
+ * the samples, so hours without a leader do not count. Pure.
  */
 import { z } from 'zod';
 
-/** 14 days of hours: bits kept of a member. */
+/** Bits kept per member: 14 days of hours. */
 export const PRESENCE_HOURS = 336;
 const DIGITS = PRESENCE_HOURS / 4;
 const ALL = (1n << BigInt(PRESENCE_HOURS)) - 1n;
 
 const Bits = z.string().regex(new RegExp(`^[0-9a-f]{${DIGITS}}$`));
 
-/** In its one canonical form: by id, each id once, without those who were never there. */
+/** Canonical form: sorted by ID, without duplicates or all-zero rows. */
 export const PresenceLog = z
   .strictObject({
-    /** Of the newest sample; −1: none yet. */
+    /** Hour of the newest sample, or −1 if there is none. */
     hour: z.int().min(-1),
-    /** Id and bits in hexadecimal, the newest hour last. */
+    /** ID and hexadecimal bitmap, with the newest hour in the lowest bit. */
     members: z.array(z.tuple([z.string().min(1).max(64), Bits]).readonly()).readonly(),
   })
   .readonly()
   .refine(
     ({ members }) => members.every(([id], i) => i === 0 || (members[i - 1]?.[0] ?? '') < id),
-    'members are in order, each once',
+    'members must be sorted and unique',
   );
 export type PresenceLog = z.output<typeof PresenceLog>;
 
 export const EMPTY_PRESENCE: PresenceLog = { hour: -1, members: [] };
 
-/** Who is there in an hour (of the log's age), and who belongs: whoever does not is forgotten. */
+/** The members online in one hour of log age. IDs missing from `members` are dropped from the log. */
 export type PresenceSample = Readonly<{
   hour: number;
   online: Iterable<string>;
@@ -36,8 +36,8 @@ export type PresenceSample = Readonly<{
 }>;
 
 /**
- * Folds one sample in. Of the newest hour again (another leader took it too), whoever was there in either was
- * there; of an earlier hour, nothing changes.
+ * Adds a sample. A second sample of the newest hour (from another leader) is merged as a union; older ones
+ * are ignored.
  */
 export function sampled(log: PresenceLog, { hour, online, members }: PresenceSample): PresenceLog {
   if (hour < log.hour) return log;
@@ -52,10 +52,13 @@ export function sampled(log: PresenceLog, { hour, online, members }: PresenceSam
   return { hour, members: rows.sort(([a], [b]) => (a < b ? -1 : 1)) };
 }
 
-/** A log changes once an hour, and who leads asks it about everybody up to twice a second. */
+/** The log changes once an hour, but the leader reads it for every member up to twice a second. */
 const counted = new WeakMap<PresenceLog, ReadonlyMap<string, number>>();
 
-/** Share of the last 14 days' samples that it was in, 0 … 1; of those before a shop's first day it was in none. */
+/**
+ * Returns the fraction of the last 14 days' samples in which the member was online, 0 to 1. Time before the
+ * shop existed counts as offline.
+ */
 export function presenceOf(log: PresenceLog, id: string): number {
   const shares = counted.get(log) ?? new Map(log.members.map(([member, bits]) => [member, shareOf(bits)]));
   counted.set(log, shares);

@@ -10,7 +10,7 @@ const approval = { kind: 'approval', by: 'a' } as const;
 
 const HOUR = 3_600_000;
 
-/** A roster under commands, all of them as the log's schema takes them. */
+/** Applies schema-validated commands to a roster. */
 class Shop {
   roster: Roster = {
     ...EMPTY_ROSTER,
@@ -22,7 +22,7 @@ class Shop {
 
   do(command: RosterCommand): string {
     const { roster, answer } = applyRoster(this.roster, RosterCommand.parse(command), this.#context());
-    // What it holds must pass the door that a snapshot goes through.
+    // The result must pass the same validation as a snapshot.
     expect(Roster.parse(roster)).toEqual(roster);
     this.roster = roster;
     return answer.ok ? 'ok' : answer.refusal.code;
@@ -63,14 +63,14 @@ function row(id: string, name: string) {
   return { id, name, key: KEY(id), ...rest };
 }
 
-describe('admitting', () => {
-  it('takes somebody in once, however often it is said', () => {
+describe("roster.admit", () => {
+  it("is idempotent", () => {
     const shop = new Shop();
     expect([shop.admit('b'), shop.admit('b')]).toEqual(['ok', 'ok']);
     expect(shop.names).toEqual(['Office', 'b']);
   });
 
-  it('gives the second of two with one name a number', () => {
+  it("appends a number to a duplicate name", () => {
     const shop = new Shop();
     shop.admit('b', 'office');
     shop.admit('c', 'Office');
@@ -80,7 +80,7 @@ describe('admitting', () => {
     expect(shop.names.at(-1)).toBe(`${'x'.repeat(78)} 2`);
   });
 
-  it('refuses another key under a known id, a known key under another id, and a consent of nobody', () => {
+  it("refuses a reused ID, a reused key and approval by a non-member", () => {
     const shop = new Shop();
     shop.admit('b');
     const other = { id: 'b', name: 'b', key: KEY('x'), addresses: [] };
@@ -91,14 +91,14 @@ describe('admitting', () => {
     expect(shop.names).toEqual(['Office', 'b']);
   });
 
-  it('never lets an id live again after its removal', () => {
+  it("never readmits a removed ID", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.admit('b')).toBe('removedId');
   });
 
-  it('ends at the number of members that a roster may hold', () => {
+  it("refuses once the roster is full", () => {
     const shop = new Shop();
     for (let n = 1; n < MAX_MEMBERS; n++) shop.admit(`m${n}`);
     expect(shop.admit('one-too-many')).toBe('shopFull');
@@ -106,7 +106,7 @@ describe('admitting', () => {
 });
 
 describe('an invitation', () => {
-  it('counts its uses for the whole shop, and only those that let somebody in', () => {
+  it("uses up one use per new member", () => {
     const shop = new Shop();
     shop.invite('i', 2, 60_000);
     const by = { kind: 'invitation', id: 'i' } as const;
@@ -115,7 +115,7 @@ describe('an invitation', () => {
     expect(shop.admit('d', 'd', by)).toBe('invitationUsedUp');
   });
 
-  it('ends by the log age, and withdrawn it is unknown', () => {
+  it("expires by log age and is unknown once revoked", () => {
     const shop = new Shop();
     const by = { kind: 'invitation', id: 'i' } as const;
     shop.invite('i', null, 60_000);
@@ -129,7 +129,7 @@ describe('an invitation', () => {
     expect(shop.do({ type: 'roster.revoke', id: 'j' })).toBe('unknownInvitation');
   });
 
-  it('is withdrawn with all others where somebody is put out, who may know it, and stays where somebody leaves', () => {
+  it("is revoked when a member is removed, but not when one leaves", () => {
     const by = { kind: 'invitation', id: 'i' } as const;
     const ways = ['removed', 'left'] as const;
     const after = ways.map((why) => {
@@ -142,7 +142,7 @@ describe('an invitation', () => {
     expect(after).toEqual(['unknownInvitation', 'ok']);
   });
 
-  it('makes room for new ones once it has ended', () => {
+  it("frees its slot once expired", () => {
     const shop = new Shop();
     for (let n = 0; n < 100; n++) expect(shop.invite(`i${n}`, 1, 1_000)).toBe('ok');
     expect(shop.invite('more', 1, 1_000)).toBe('tooManyInvitations');
@@ -152,8 +152,8 @@ describe('an invitation', () => {
   });
 });
 
-describe('a boot', () => {
-  it('is taken from the same disk again and again, and from a copy of it not', () => {
+describe("roster.arrive", () => {
+  it("accepts repeated and later boots but refuses a clone", () => {
     const shop = new Shop();
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
@@ -164,13 +164,13 @@ describe('a boot', () => {
     expect(memberOf(shop.roster, 'a')?.boot).toEqual({ counter: 2, nonce: 'y' });
   });
 
-  it('is no copy where none was known', () => {
+  it("accepts any first boot", () => {
     expect(isCopy(null, { counter: 0, nonce: 'x' })).toBe(false);
   });
 });
 
-describe('leaving', () => {
-  it('waits for the configuration to do without the member, and leaves a tombstone then', () => {
+describe("removing a member", () => {
+  it("creates the tombstone once the member has left the configuration", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
@@ -182,14 +182,14 @@ describe('leaving', () => {
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', name: 'b', why: 'left' }]);
   });
 
-  it('is at once where no configuration counts on it', () => {
+  it("is immediate if the member is not in the configuration", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
     expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'removed' }]);
   });
 
-  it('is refused to the last one that stays', () => {
+  it("is refused for the last remaining member", () => {
     const shop = new Shop();
     expect(shop.do({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('lastMember');
     shop.admit('b');
@@ -198,7 +198,7 @@ describe('leaving', () => {
     expect(shop.do({ type: 'roster.remove', id: 'b', why: 'left' })).toBe('lastMember');
   });
 
-  it('hands name and pin of a dead machine to the one in its place', () => {
+  it("passes its name and pin to a replacement", () => {
     const shop = new Shop();
     shop.admit('b', 'CNC-PC');
     shop.admit('c', 'New-PC');
@@ -211,7 +211,7 @@ describe('leaving', () => {
     expect(shop.do({ type: 'roster.replace', id: 'c', by: 'c' })).toBe('notAMember');
   });
 
-  it('asks for a new authority, once', () => {
+  it("requires exactly one CA rotation", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.do({ type: 'roster.remove', id: 'b', why: 'removed' });
@@ -222,8 +222,8 @@ describe('leaving', () => {
   });
 });
 
-describe('renaming', () => {
-  it('keeps names apart', () => {
+describe("roster.rename", () => {
+  it("keeps names unique, ignoring case", () => {
     const shop = new Shop();
     shop.admit('b', 'CNC-PC');
     expect(shop.do({ type: 'roster.rename', id: 'b', name: 'OFFICE' })).toBe('nameTaken');
@@ -235,19 +235,19 @@ describe('renaming', () => {
     ['control characters', 'a\u0007'],
     ['nothing', '  '],
     ['10,000 characters', 'x'.repeat(10_000)],
-  ])('takes no name of %s', (_, name) => {
+  ])("rejects a name made of %s", (_, name) => {
     expect(RosterCommand.safeParse({ type: 'roster.rename', id: 'a', name }).success).toBe(false);
   });
 });
 
-it('has a sentence for every refusal', () => {
+it("formats a refusal as a sentence", () => {
   const { sentence } = saidOf({ code: 'copy', params: { name: 'CNC-PC' } });
   expect(sentence).toContain('CNC-PC');
   expect(sentence).toMatch(/\.$/);
 });
 
-describe('Who is there', () => {
-  it('is remembered for the hour of the log in which the leader says so', () => {
+describe("roster.sample", () => {
+  it("records presence by hour of log age", () => {
     const shop = new Shop();
     shop.admit('b');
     for (const online of [['a'], ['a', 'b'], ['a']]) {
@@ -260,7 +260,7 @@ describe('Who is there', () => {
     expect(presenceOf(presence, 'b')).toBeGreaterThan(0);
   });
 
-  it('says nothing of strangers, and nothing any more of who was removed', () => {
+  it("ignores non-members and drops removed members", () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');

@@ -1,6 +1,6 @@
 /**
- * The roster's rules: a pure function from what it was and a committed command to what it is, the same on
- * every node. Expiry is by the log's age, never by a wall clock (a clock off by a year must not matter).
+ * The roster's state machine: a pure, deterministic function of the roster and a committed command. Expiry
+ * uses log age rather than wall clocks, which may be far off.
  */
 import { sameText } from '../../../shared/domain/text.ts';
 import { isCopy } from '../../links/boot.ts';
@@ -21,17 +21,17 @@ const HOUR = 3_600_000;
 
 export type RosterResult = Readonly<{ roster: Roster; answer: RosterAnswer }>;
 
-/** What the log and the state machine know beside the roster. */
+/** Replicated state that commands need besides the roster. */
 export type RosterContext = Readonly<{
   /** Log age, ms. */
   age: number;
-  /** Whether the configuration in force, as applied, counts on that node. */
+  /** Whether the node is in the last applied Raft configuration. */
   isConfigured: (id: string) => boolean;
 }>;
 
 type Of<T extends RosterCommand['type']> = Extract<RosterCommand, { type: T }>;
 
-/** Carries out one committed command; a refusal changes nothing. */
+/** Applies one committed command. A refusal leaves the roster unchanged. */
 export function applyRoster(roster: Roster, command: RosterCommand, context: RosterContext): RosterResult {
   switch (command.type) {
     case 'roster.admit':
@@ -57,14 +57,14 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
   }
 }
 
-/** A configuration was committed: whoever was leaving and is not in it any more is gone for good. */
+/** Call when a configuration commits. Tombstones the leaving members that are no longer in it. */
 export function configured(roster: Roster, { age, isConfigured }: RosterContext): Roster {
   return roster.members
     .filter(({ id, leaving }) => leaving !== null && !isConfigured(id))
     .reduce((now, { id }) => bury(now, id, age), roster);
 }
 
-/** Whether an id's certificate counts no more. */
+/** Whether the ID has a tombstone. */
 export function isBuried({ tombstones }: Pick<Roster, 'tombstones'>, id: string): boolean {
   return tombstones.some((tombstone) => tombstone.id === id);
 }
@@ -73,18 +73,17 @@ export function memberOf({ members }: Pick<Roster, 'members'>, id: string): Memb
   return members.find((member) => member.id === id) ?? null;
 }
 
-/** Whether that id was ever let in: true of every roster from its admission on, and of none before. */
+/** Whether the ID was ever admitted. Stays true after its removal. */
 export function wasAdmitted(roster: Roster, id: string): boolean {
   return memberOf(roster, id) !== null || isBuried(roster, id);
 }
 
-/** Whether a removal happened that the newest authority does not know of yet. */
+/** Whether a member has been removed since the last CA rotation. */
 export function needsNewAuthority({ authorities, tombstones }: Roster): boolean {
   const newest = authorities.at(-1);
   return newest !== undefined && newest.tombstones < tombstones.length;
 }
 
-/** What ends with time has ended. */
 export function hasExpired({ until }: Readonly<{ until: number }>, age: number): boolean {
   return age > until;
 }
@@ -92,7 +91,7 @@ export function hasExpired({ until }: Readonly<{ until: number }>, age: number):
 function admit(roster: Roster, { member, consent }: Of<'roster.admit'>, age: number): RosterResult {
   if (isBuried(roster, member.id)) return refuse(roster, { code: 'removedId', params: { id: member.id } });
   const known = memberOf(roster, member.id);
-  // Admitted before, and its answer was lost.
+  // A retry after a lost response.
   if (known?.key === member.key) return accept(roster, member.id);
   if (known !== null) return refuse(roster, { code: 'idTaken', params: { id: member.id } });
   const holder = roster.members.find(({ key }) => key === member.key);
@@ -113,7 +112,7 @@ function admit(roster: Roster, { member, consent }: Of<'roster.admit'>, age: num
   return accept({ ...spent, members: [...roster.members, row] }, member.id);
 }
 
-/** Uses are counted here, once for the whole shop. */
+/** Validates the consent and counts an invitation's use, cluster-wide. */
 function spend(roster: Roster, consent: Consent, age: number): Roster | RosterRefusal {
   if (consent.kind === 'approval')
     return memberOf(roster, consent.by) === null
@@ -147,7 +146,7 @@ function remove(roster: Roster, id: string, why: Departure, context: RosterConte
   if (!roster.members.some((other) => other.id !== id && other.leaving === null))
     return refuse(roster, { code: 'lastMember', params: {} });
   const { roster: marked } = onMember(roster, id, (row) => ({ ...row, leaving: row.leaving ?? why }));
-  // Whoever sat at a machine that is put out may know invitations, its own among them.
+  // Users of a removed machine may know open invitations, including the one it joined with.
   const invitations = why === 'left' ? marked.invitations : [];
   return accept(configured({ ...marked, invitations }, context), id);
 }
@@ -181,7 +180,7 @@ function revoke(roster: Roster, { id }: Of<'roster.revoke'>): RosterResult {
   return accept({ ...roster, invitations }, id);
 }
 
-/** Counts for the hour of the log's age in which it was appended. */
+/** The sample counts for the hour of log age in which it was appended. */
 function sample(roster: Roster, { online }: Of<'roster.sample'>, age: number): RosterResult {
   const hour = Math.floor(age / HOUR);
   const members = roster.members.map(({ id }) => id);
@@ -189,8 +188,8 @@ function sample(roster: Roster, { online }: Of<'roster.sample'>, age: number): R
 }
 
 /**
- * Of two leaders that replaced the authority at once the first one counts; and none counts that was made before the
- * latest removal, since the removed one may have been handed its key.
+ * Of two concurrent rotations, the first wins. A CA created before the latest removal is refused, because the
+ * removed member may have its key.
  */
 function succeed(roster: Roster, command: Of<'roster.succeed'>): RosterResult {
   const { generation, certificate, tombstones } = command;
@@ -216,7 +215,7 @@ function onMember(roster: Roster, id: string, change: (member: MemberRow) => Mem
   return accept({ ...roster, members }, id);
 }
 
-/** Two nodes with one name would be one to their users: the second gets a number. */
+/** Appends a number if the name is taken, so that users can tell workstations apart. */
 function freeName({ members }: Roster, wanted: string): string {
   const taken = (name: string) => members.some((member) => sameText(member.name, name));
   if (!taken(wanted)) return wanted;

@@ -1,32 +1,34 @@
 /**
- * Who belongs to the shop, as every node knows it: replicated, changed only by log entries, part of every
- * snapshot. Plain data; the schemas are what a snapshot and a log entry are checked against.
+ * The roster lists the shop's members. It is replicated, changed only by log entries and included in every
+ * snapshot. The schemas validate both.
  */
 import { z } from 'zod';
 import { requiredLine } from '../../../shared/domain/text.ts';
 import { EMPTY_PRESENCE, PresenceLog } from './presence.ts';
 
-/** Bounds of what a roster holds, so that no run of commands makes it grow without end. */
+/** Size limits, so that commands cannot grow these lists without bound. */
 export const MAX_MEMBERS = 100;
 export const MAX_INVITATIONS = 100;
 const MAX_ADDRESSES = 8;
 
 const Id = z.string().min(1).max(64);
-/** For people. */
+/** Display name. */
 export const Name = requiredLine(80);
-/** A founder's is as its cluster file has it, and has to come out of a snapshot as it went in. */
+/**
+ * Not normalised: an initial member's name comes from the cluster file and must survive a snapshot unchanged.
+ */
 const KeptName = z.string().min(1).max(80);
 const Fingerprint = z.string().min(16).max(64);
 export const Address = z.strictObject({ host: z.string().min(1).max(255), port: z.int().min(1).max(65_535) });
 const Addresses = z.array(Address).max(MAX_ADDRESSES).readonly();
-/** Log age, ms (`replica/stamps.ts`). */
+/** Log age in ms. */
 const Age = z.number().nonnegative();
 
-/** Raised and drawn anew, on disk, before a boot says a word: a copy of a disk is known by it. */
+/** Incremented, regenerated and persisted at every start, so that a cloned disk can be detected. */
 export const Boot = z.strictObject({ counter: z.int().nonnegative(), nonce: z.string().min(1).max(64) });
 export type Boot = Readonly<z.output<typeof Boot>>;
 
-/** Why a member is no more. */
+/** Why a member left the roster. */
 export const Departure = z.enum(['left', 'removed', 'replaced']);
 export type Departure = z.output<typeof Departure>;
 
@@ -34,50 +36,50 @@ export const MemberRow = z
   .strictObject({
     id: Id,
     name: KeptName,
-    /** SHA-256 of its public key (SPKI), base64url. */
+    /** SHA-256 of the public key (SPKI), base64url. */
     key: Fingerprint,
-    /** Where it listens for links, likeliest first. */
+    /** Transport addresses, most likely first. */
     addresses: Addresses,
-    /** Where its console and REST answer, on its own computer. */
+    /** Address of the web UI and REST API on the member's own machine. */
     http: Address.nullable(),
     admittedAt: Age,
-    /** Somebody says that it is always on. */
+    /** A user marked the member as always on. */
     pinned: z.boolean(),
-    /** It is on its way out: it goes as soon as the configuration does without it. */
+    /** Set while the member is waiting to be removed from the Raft configuration. */
     leaving: Departure.nullable(),
-    /** The newest boot; null: it has not been here yet. */
+    /** The latest boot, or null if the member has not reported one yet. */
     boot: Boot.nullable(),
   })
   .readonly();
 export type MemberRow = z.output<typeof MemberRow>;
 
-/** An id that never lives again. */
+/** A permanently revoked member ID. */
 export const Tombstone = z
   .strictObject({ id: Id, name: KeptName, key: Fingerprint, why: Departure, at: Age })
   .readonly();
 export type Tombstone = z.output<typeof Tombstone>;
 
-/** One of the shop's authorities; the newest signs. `certificate`: DER, base64. */
+/** One of the shop's CAs. The newest issues certificates. `certificate` is base64 DER. */
 export const Authority = z
   .strictObject({
     generation: z.int().nonnegative(),
     certificate: z.string().min(1).max(4_096),
-    /** How many tombstones there were when it came: one more, and it is to be replaced. */
+    /** Number of tombstones when the CA was created. Any further one triggers a rotation. */
     tombstones: z.int().nonnegative(),
   })
   .readonly();
 export type Authority = z.output<typeof Authority>;
 
-/** What lets somebody in without anybody at hand. */
+/** Lets a workstation join without interactive approval. */
 export const Invitation = z
   .strictObject({
     id: Id,
-    /** For the list on screen. */
+    /** Shown in the list of invitations. */
     label: z.string().max(80),
     kind: z.enum(['invitation', 'keyFile']),
-    /** What the newcomer's proof is checked with (`joining/secrets.ts`). */
+    /** Public key that verifies the joiner's proof (see `joining/secrets.ts`). */
     verifier: z.string().min(1).max(128),
-    /** Null: any number. */
+    /** Null for unlimited. */
     usesLeft: z.int().nonnegative().nullable(),
     until: Age,
   })
@@ -92,7 +94,7 @@ export const Roster = z
     /** Oldest first. */
     authorities: z.array(Authority).readonly(),
     invitations: z.array(Invitation).max(MAX_INVITATIONS).readonly(),
-    /** Who of them was there, hour by hour of the log's age. */
+    /** Which members were online in each hour of log age. */
     presence: PresenceLog,
   })
   .readonly();
@@ -106,22 +108,22 @@ export const EMPTY_ROSTER: Roster = {
   presence: EMPTY_PRESENCE,
 };
 
-/** By whose consent somebody is admitted. */
+/** What authorised an admission. */
 export const Consent = z.discriminatedUnion('kind', [
-  /** A member approved it on its screen. */
+  /** A user approved it on member `by`. */
   z.strictObject({ kind: z.literal('approval'), by: Id }),
   z.strictObject({ kind: z.literal('invitation'), id: Id }),
 ]);
 export type Consent = Readonly<z.output<typeof Consent>>;
 
-/** What the log may say about the roster. Times are durations: nobody's wall clock decides. */
+/** Log commands that change the roster. Times are durations, so wall clocks play no part. */
 export const RosterCommand = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('roster.admit'),
     member: z.strictObject({ id: Id, name: Name, key: Fingerprint, addresses: Addresses }),
     consent: Consent,
   }),
-  /** A member says that it is up, and where; repeated when that changes. */
+  /** A member reports its boot and addresses, at startup and whenever they change. */
   z.strictObject({
     type: z.literal('roster.arrive'),
     id: Id,
@@ -132,7 +134,7 @@ export const RosterCommand = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('roster.rename'), id: Id, name: Name }),
   z.strictObject({ type: z.literal('roster.pin'), id: Id, pinned: z.boolean() }),
   z.strictObject({ type: z.literal('roster.remove'), id: Id, why: z.enum(['left', 'removed']) }),
-  /** `by` takes the place of a dead machine: its name, and whether it is always on. */
+  /** `by` replaces a dead machine and inherits its name and pin. */
   z.strictObject({ type: z.literal('roster.replace'), id: Id, by: Id }),
   z.strictObject({
     type: z.literal('roster.invite'),
@@ -144,19 +146,19 @@ export const RosterCommand = z.discriminatedUnion('type', [
     forMs: z.int().min(1_000),
   }),
   z.strictObject({ type: z.literal('roster.revoke'), id: Id }),
-  /** The leader says who is there now. */
+  /** The leader records which members are online. */
   z.strictObject({ type: z.literal('roster.sample'), online: z.array(Id).max(MAX_MEMBERS).readonly() }),
   z.strictObject({
     type: z.literal('roster.succeed'),
     generation: z.int().positive(),
     certificate: z.string().min(1).max(4_096),
-    /** How many there were before its key was handed out. */
+    /** Number of tombstones before the key was distributed. */
     tombstones: z.int().nonnegative(),
   }),
 ]);
 export type RosterCommand = Readonly<z.output<typeof RosterCommand>>;
 
-/** Every rule that can refuse one; `membership-words.ts` of the contract has the sentences. */
+/** Every reason for refusing a roster command. */
 export type RosterRefusal =
   | Readonly<{ code: 'removedId'; params: Readonly<{ id: string }> }>
   | Readonly<{ code: 'idTaken'; params: Readonly<{ id: string }> }>

@@ -1,4 +1,4 @@
-/** Messages for property tests: whole ones in a small space, where they meet, and broken ones. */
+/** Message generators for property tests. Values come from a small range so that messages interact. */
 import fc from 'fast-check';
 import type { Configuration, Entry, Message, Payload } from '../types.ts';
 
@@ -6,7 +6,7 @@ const small = fc.nat(6);
 const term = fc.nat(5);
 export const voters: Configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
 
-/** Among the nodes of `lone.ts`, one more, and who asks too much. */
+/** Any configuration of the `CoreHarness` nodes plus one more. */
 const configuration: fc.Arbitrary<Configuration> = fc
   .record({
     voters: fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 1 }),
@@ -59,7 +59,7 @@ const snapshotChunk: fc.Arbitrary<Message> = fc
     done,
   }));
 
-/** Each is whole in itself; what they say together may be a lie. */
+/** Each message is well-formed, but they may contradict each other. */
 export const wholeMessages: Readonly<Record<Message['type'], fc.Arbitrary<Message>>> = {
   preVote: fc.record({ type: fc.constant('preVote' as const), term, lastIndex: small, lastTerm: term }),
   preVoteReply: fc.record({ type: fc.constant('preVoteReply' as const), term, granted: fc.boolean() }),
@@ -102,7 +102,7 @@ export const wholeMessages: Readonly<Record<Message['type'], fc.Arbitrary<Messag
 
 export const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(wholeMessages));
 
-/** In no field of any message a lawful value. */
+/** Values that are invalid in every message field. */
 export const nonsense: fc.Arbitrary<unknown> = fc.oneof(
   fc.constantFrom<unknown>(NaN, Infinity, -Infinity, -1, -0, 0.5, 2 ** 53, 1e308, '1', undefined, 1n),
   fc.constantFrom<unknown>({}, { length: 1 }, Symbol('index'), () => 1, /x/),

@@ -1,4 +1,4 @@
-/** What holds in every state of every run (Raft fig. 3, and what the house plan adds), checked at each step. */
+/** Checks Raft's safety properties (fig. 3) and our own invariants after every step. */
 import type { Configuration, Entry, Index, Message, NodeId, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
 import type { Machine } from './machine.ts';
@@ -6,24 +6,24 @@ import { checkPromise, type ObservedNode } from './promises.ts';
 import { must } from './violation.ts';
 
 export class Checker {
-  /** Every entry that was ever committed: index i at place i − 1. */
+  /** Every entry ever committed. Log index i is at position i − 1. */
   readonly committed: Entry[] = [];
   readonly leaders = new Map<Term, NodeId>();
-  /** By node and term: for whom it voted, itself included. */
+  /** The candidate voted for, by node and term. */
   readonly #votes = new Map<string, NodeId>();
-  /** By index and term: what it says and the term before it. */
+  /** Each entry's payload and preceding term, by index and term. */
   readonly #entries = new Map<string, Readonly<{ text: string; before: Term | null }>>();
-  /** Every configuration that was ever committed, the founding one first. */
+  /** Every configuration ever committed, starting with the initial one. */
   readonly configurations: { index: Index; configuration: Configuration }[] = [];
   #nodes: readonly ObservedNode[] = [];
 
-  /** @param nodes others may join them */
+  /** @param nodes a live array that may grow */
   watch(nodes: readonly ObservedNode[], founding: Configuration): void {
     this.#nodes = nodes;
     this.configurations.push({ index: 0, configuration: founding });
   }
 
-  /** Log matching: an index and a term name one entry, and one entry before it (Raft §5.3). */
+  /** Log matching: an index and term identify an entry and its predecessor (Raft §5.3). */
   appended({ id, mirror }: ObservedNode, { entries }: DiskWrite): void {
     for (const { index, term, payload } of entries) {
       const key = `${index}:${term}`;
@@ -44,16 +44,16 @@ export class Checker {
     if (message.type === 'vote') this.#voted(node, message.term, node.id);
     if (message.type === 'voteReply' && message.granted) this.#voted(node, message.term, to);
     if (message.type !== 'timeoutNow') return;
-    // Whoever is told to lead has all that there is, and cannot lose it (dissertation §3.10).
+    // A transfer target must have the whole log on disk (dissertation §3.10).
     const successor = this.#nodes.find(({ id }) => id === to);
-    // A later leader may have replaced its entries; then it does not heed this one.
+    // A later leader may have replaced the target's entries, in which case it ignores this message.
     if ((successor?.disk.term ?? 0) > message.term) return;
     const { lastIndex } = node.mirror;
     const has = successor?.disk.holds(lastIndex, node.mirror.termAt(lastIndex)) ?? false;
-    must(has || successor?.disk.damaged === true, () => `${node.id} hands over to ${to}, which lacks some`);
+    must(has || successor?.disk.damaged === true, () => `${node.id} transfers leadership to ${to}, which lacks entries`);
   }
 
-  /** One vote in a term, whatever happens between (Raft §5.2). */
+  /** At most one vote per term, even across restarts (Raft §5.2). */
   #voted({ id }: ObservedNode, term: Term, candidate: NodeId): void {
     const key = `${id}:${term}`;
     const first = this.#votes.get(key) ?? candidate;
@@ -61,13 +61,13 @@ export class Checker {
     this.#votes.set(key, candidate);
   }
 
-  /** State machine safety (Raft §5.4.3); and a commit means a majority of disks, not of memories. */
+  /** State machine safety (Raft §5.4.3). Also checks that a committed entry is on a majority of disks. */
   applied(node: ObservedNode, entry: Entry): void {
     const { index, term } = entry;
     const known = this.committed[index - 1];
     if (known !== undefined)
       return must(known === entry || same(known, entry), () => differs(node, known, entry));
-    must(index === this.committed.length + 1, () => `${node.id} applied ${index}, nobody its predecessor`);
+    must(index === this.committed.length + 1, () => `${node.id} applied ${index}, but no node applied its predecessor`);
     const { voters, outgoing } = node.before.configuration;
     const holders = this.#nodes.filter(({ disk }) => disk.damaged || disk.holds(index, term));
     for (const half of [voters, outgoing])
@@ -84,8 +84,8 @@ export class Checker {
   }
 
   /**
-   * Nobody who lacks it can still be elected, whoever crashes now: looking ahead, what leader completeness says
-   * of the past (Raft §5.4.2, fig. 8).
+   * Checks leader completeness in advance: no node lacking the entry could win an election (Raft §5.4.2, fig.
+   * 8).
    */
   #cannotBeLost(node: ObservedNode, { index, term }: Entry): void {
     const { voters, outgoing } = node.before.configuration;
@@ -105,7 +105,7 @@ export class Checker {
     }
   }
 
-  /** One change at a time: voters change by way of a joint configuration, and nothing comes between. */
+  /** Voters change only through a joint configuration, one change at a time. */
   #reconfigured(index: Index, next: Configuration): void {
     const before = this.configurationAt(index - 1);
     const same = (a: readonly NodeId[], b: readonly NodeId[]) =>
@@ -139,13 +139,13 @@ export class Checker {
 
   stepped(node: ObservedNode): void {
     const { id, before, view, mirror, machine, disk } = node;
-    must(view.term >= before.term, () => `${id}'s term went back`);
-    must(view.commit >= before.commit, () => `${id}'s commit index went back`);
+    must(view.term >= before.term, () => `${id}'s term decreased`);
+    must(view.commit >= before.commit, () => `${id}'s commit index decreased`);
     must(view.applied === view.commit, () => `${id} applied ${view.applied} of ${view.commit}`);
     must(machine.index === view.applied, () => `${id}'s state is at ${machine.index}, not ${view.applied}`);
     must(
       view.lastIndex === mirror.lastIndex && view.lastTerm === mirror.termAt(mirror.lastIndex),
-      () => `${id} was not asked to persist its log as it is`,
+      () => `${id} has a log that differs from its persist effects`,
     );
     must(disk.holds(view.stable, mirror.termAt(view.stable)), () => `${id} believes ${view.stable} durable`);
     if (view.role !== 'leader') return;
@@ -153,9 +153,9 @@ export class Checker {
     must(leader === id, () => `${leader} and ${id} both lead term ${view.term}`);
     if (before.role === 'leader' && before.term === view.term) return;
     const { voters, outgoing } = view.configuration;
-    // Where that is not certain yet, it may be needed to make it so.
+    // A non-voter may be elected while its removal is uncommitted, since it may be needed to commit it.
     const votes = [...voters, ...outgoing].includes(id);
-    must(votes || !view.configurationCommitted, () => `${id} was elected, though it is no voter`);
+    must(votes || !view.configurationCommitted, () => `${id} was elected, but is not a voter`);
     this.leaders.set(view.term, id);
     for (const half of [voters, outgoing]) {
       const votes = half.filter((voter) => voter === id || this.#votes.get(`${voter}:${view.term}`) === id);
@@ -165,7 +165,7 @@ export class Checker {
     for (let index = mirror.base + 1; index <= this.committed.length; index++) this.#complete(node, index);
   }
 
-  /** Leader completeness: what was committed is in the log of every later leader (Raft §5.4.3). */
+  /** Leader completeness: every later leader has all committed entries (Raft §5.4.3). */
   #complete({ id, view, mirror }: ObservedNode, index: Index): void {
     const term = this.committed[index - 1]?.term ?? null;
     const complete = index <= mirror.base || mirror.termAt(index) === term;
@@ -176,7 +176,7 @@ export class Checker {
   }
 }
 
-/** Whether a log that ends there is more up to date (Raft §5.4.1). */
+/** Whether a log ending at `a` is more up to date than one ending at `b` (Raft §5.4.1). */
 function isLater(a: ObservedNode['disk']['last'], b: ObservedNode['disk']['last']): boolean {
   return a.term > b.term || (a.term === b.term && a.index > b.index);
 }

@@ -1,4 +1,4 @@
-/** Those who write and read: what they were told, and whether it was true. */
+/** Simulated clients. Tracks their requests and checks the responses. */
 import type { Effect, Entry, Index, NodeId, NotProposed, Payload } from '../types.ts';
 import { must } from './violation.ts';
 
@@ -6,7 +6,7 @@ type Answer = Extract<Effect, { ref: number }>;
 type Asked = Readonly<{
   node: NodeId;
   commands: readonly string[];
-  /** How many are to be appended. */
+  /** Number of entries to append. */
   entries: number;
   floor: Index | null;
 }>;
@@ -18,33 +18,32 @@ export type Submitted = Readonly<{
 }>;
 
 export class Clients {
-  /** Appended by a leader; whether they are applied is not certain yet. */
+  /** Commands appended by a leader, which may or may not be applied. */
   readonly accepted = new Set<string>();
-  /** Certainly not applied, now or later. */
+  /** Commands that must never be applied. */
   readonly refused = new Set<string>();
   readonly appliedAt = new Map<string, Index>();
   readonly counts = { proposed: 0, notProposed: 0, readable: 0, notReadable: 0 };
-  /** Reads that were answered, by their reference. */
+  /** Read index of each completed read, by ref. */
   readonly readAt = new Map<number, Index>();
-  /** Changes of who takes part that were appended, by their reference. */
+  /** Log index of each appended membership change, by ref. */
   readonly changedAt = new Map<number, Index>();
-  /** Why something was refused, by its reference. */
+  /** Rejection reasons, by ref. */
   readonly reasons = new Map<number, NotProposed>();
   #lastRef = 0;
   #lastCommand = 0;
   readonly #asked = new Map<number, Asked>();
 
-  /** References of questions without an answer yet. */
+  /** Refs of pending requests. */
   get waiting(): readonly number[] {
     return [...this.#asked.keys()];
   }
 
-  /** What the next question will be called. */
   get nextRef(): number {
     return this.#lastRef + 1;
   }
 
-  /** Commands of which it only matters that they are told apart. */
+  /** Submits `count` unique placeholder commands. */
   write(node: NodeId, count: number): Submitted {
     return this.submit(
       node,
@@ -52,21 +51,21 @@ export class Clients {
     );
   }
 
-  /** @param commands each unlike every other that is ever submitted */
+  /** @param commands must be unique across the run */
   submit(node: NodeId, commands: readonly string[]): Submitted {
     const ref = ++this.#lastRef;
     this.#asked.set(ref, { node, commands, entries: commands.length, floor: null });
     return { ref, commands, payloads: commands.map((data) => ({ kind: 'command', data })) };
   }
 
-  /** Asks for a change of who takes part. */
+  /** Registers a membership change request. */
   change(node: NodeId): number {
     const ref = ++this.#lastRef;
     this.#asked.set(ref, { node, commands: [], entries: 1, floor: null });
     return ref;
   }
 
-  /** @param floor the last index that anybody may know the outcome of when it is asked */
+  /** @param floor highest index committed when the read starts */
   read(node: NodeId, floor: Index): number {
     const ref = ++this.#lastRef;
     this.#asked.set(ref, { node, commands: [], entries: 0, floor });
@@ -76,7 +75,7 @@ export class Clients {
   answered(node: NodeId, answer: Answer): void {
     const { ref } = answer;
     const asked = this.#asked.get(ref);
-    must(asked?.node === node, () => `${node} answered ${ref}, which nobody asks it`);
+    must(asked?.node === node, () => `${node} answered ${ref}, which is not pending there`);
     must((asked.floor === null) === answer.type.endsWith('oposed'), () => `${node} mixed up ${ref}`);
     this.#asked.delete(ref);
     this.counts[answer.type] += 1;
@@ -105,7 +104,7 @@ export class Clients {
     this.appliedAt.set(data, index);
   }
 
-  /** Whoever waited for this node waits in vain. */
+  /** Drops the pending requests of a stopped node. */
   died(node: NodeId): void {
     for (const [ref, asked] of this.#asked) if (asked.node === node) this.#asked.delete(ref);
   }

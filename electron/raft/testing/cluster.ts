@@ -1,4 +1,4 @@
-/** A simulated cluster: what can happen to it, one thing at a time. */
+/** A simulated cluster, driven one event at a time. */
 import { isMember } from '../configuration.ts';
 import type { Configuration, Index, Message, NodeId } from '../types.ts';
 import { Checker } from './checker.ts';
@@ -14,14 +14,14 @@ export type ClusterSettings = Partial<Omit<NodeSettings, 'random' | 'fallbackCon
     size: number;
     learners?: number;
     seed?: number;
-    /** What lies on the disks at first, by the node's name; undefined: nothing. */
+    /** Initial disks by node id. Empty by default. */
     disks?: ReadonlyMap<NodeId, SimDisk>;
     observe?: World['observe'];
-    /** Timeouts are drawn from it; undefined: from the seed. */
+    /** Random source for timeouts. Derived from the seed by default. */
     draw?: () => number;
   }>;
 
-/** What stays under way: these messages, and what these nodes' disks have to do. */
+/** Selects the messages and disks that `settle` leaves pending. */
 type Held = Readonly<{ packet?: (packet: Packet) => boolean; disk?: (id: NodeId) => boolean }>;
 
 type Change = Readonly<{ voters: readonly NodeId[]; learners?: readonly NodeId[]; basedOn?: Index }>;
@@ -45,7 +45,7 @@ const defaults = {
 
 const nameOf = (place: number): NodeId => `n${place + 1}`;
 
-/** Nodes n1, n2, …: first the voters, then the learners, then who joined later. */
+/** Nodes are named n1, n2, …: voters first, then learners, then later joiners. */
 export class Cluster {
   readonly random: Random;
   readonly network: SimNetwork;
@@ -83,7 +83,7 @@ export class Cluster {
     return this.#nodes;
   }
 
-  /** Switches on a node with an empty disk, which nobody has heard of yet. */
+  /** Starts a new node with an empty disk, without adding it to the configuration. */
   join(): SimNode {
     const id = nameOf(this.#nodes.length);
     const node = new SimNode(id, this.#settings, this, this.#disks.get(id));
@@ -91,7 +91,7 @@ export class Cluster {
     return node;
   }
 
-  /** @throws Violation if there is none of that name */
+  /** @throws Violation if there is no such node */
   node(id: NodeId): SimNode {
     const found = this.nodes.find((node) => node.id === id);
     must(found !== undefined, () => `no node ${id}`);
@@ -101,7 +101,7 @@ export class Cluster {
   get live(): readonly SimNode[] {
     return this.nodes.filter(({ up }) => up);
   }
-  /** Of the highest term in which a running node leads. */
+  /** The running leader with the highest term. */
   get leader(): SimNode | null {
     return this.nodes.filter(({ leads }) => leads).sort((a, b) => b.view.term - a.view.term)[0] ?? null;
   }
@@ -110,24 +110,27 @@ export class Cluster {
     for (const id of ids) this.node(id).step({ type: 'tick' });
   }
 
-  /** Delivers one message that is under way. */
+  /** Delivers one in-flight message. */
   deliver(place = 0): void {
     const packet = this.network.take(place);
     if (packet !== null)
       this.node(packet.to).step({ type: 'message', from: packet.from, message: packet.message });
   }
 
-  /** Hands a message over, whatever the network thinks of it. */
+  /** Delivers a message directly, bypassing the network. */
   inject(from: NodeId, to: NodeId, message: Message): void {
     this.node(to).step({ type: 'message', from, message });
   }
 
-  /** @param askers who wait for them @returns the commands, whose fate `clients` knows */
+  /**
+   * @param askers peers with a client waiting for these commands
+   * @returns the commands, whose outcome `clients` tracks
+   */
   write(id: NodeId, count = 1, askers: readonly NodeId[] = []): readonly string[] {
     return this.#propose(id, this.clients.write(id, count), askers);
   }
 
-  /** The same with commands of the caller's, each unlike every other. */
+  /** Like `write`, with the given commands, which must be unique. */
   submit(id: NodeId, commands: readonly string[]): void {
     this.#propose(id, this.clients.submit(id, commands));
   }
@@ -141,14 +144,14 @@ export class Cluster {
     return commands;
   }
 
-  /** @returns its reference */
+  /** @returns the request's ref */
   read(id: NodeId): number {
     const ref = this.clients.read(id, this.checker.committed.length);
     this.node(id).step({ type: 'read', ref });
     return ref;
   }
 
-  /** Asks this node for a change. @returns its reference */
+  /** Requests a membership change and returns the request's ref. */
   reconfigure(id: NodeId, { voters, learners = [], basedOn }: Change): number {
     const ref = this.clients.change(id);
     const { configurationIndex } = this.node(id).view;
@@ -164,12 +167,12 @@ export class Cluster {
     return ref;
   }
 
-  /** Asks this node to let that one lead. */
+  /** Asks `id` to transfer leadership to `to`. */
   transfer(id: NodeId, to: NodeId): void {
     this.node(id).step({ type: 'transfer', to });
   }
 
-  /** Power fails on this node: what was not synced may be lost (`SimDisk.crash`), and its connections close. */
+  /** Cuts the node's power: unsynced writes may be lost (`SimDisk.crash`) and its connections close. */
   crash(id: NodeId, kept?: number): void {
     const node = this.node(id);
     if (!node.up) return;
@@ -178,7 +181,7 @@ export class Cluster {
     for (const other of this.nodes) if (other !== node) this.disconnect(id, other.id);
   }
 
-  /** As `crash`, and of what was synced the newest writes are found damaged. */
+  /** Like `crash`, but also corrupts the latest synced writes. */
   damage(id: NodeId, writes: number): void {
     this.crash(id);
     this.node(id).disk.damage(writes);
@@ -188,14 +191,14 @@ export class Cluster {
     this.node(id).start();
   }
 
-  /** The connection between these two closes: both learn of it, and nothing of it arrives later. */
+  /** Closes a connection: both nodes are notified and its in-flight messages are lost. */
   disconnect(a: NodeId, b: NodeId): void {
     this.network.lose(({ from, to }) => (from === a && to === b) || (from === b && to === a));
     this.node(a).step({ type: 'disconnected', peer: b });
     this.node(b).step({ type: 'disconnected', peer: a });
   }
 
-  /** Nothing goes to or from this node any more. The others' connections to it close; it does not notice. */
+  /** Partitions the node from all others. Only the others see a disconnect. */
   isolate(id: NodeId): void {
     for (const other of this.nodes) {
       if (other.id === id) continue;
@@ -204,7 +207,7 @@ export class Cluster {
     }
   }
 
-  /** Delivers and syncs everything but what is held, oldest first, until nothing is under way. No time passes. */
+  /** Delivers messages, oldest first, and syncs disks until only held work remains. No time passes. */
   settle({ packet = () => false, disk: isDiskHeld = () => false }: Held = {}): void {
     for (let left = 100_000; left > 0; left--) {
       const next = this.network.underWay.findIndex((one) => !packet(one));
@@ -218,10 +221,10 @@ export class Cluster {
         }
       }
     }
-    must(false, () => 'the cluster never comes to rest');
+    must(false, () => 'the cluster did not settle');
   }
 
-  /** Time passes on these nodes (all by default), and everything settles after each tick. */
+  /** Ticks the given nodes (all by default), settling after each tick. */
   run(ticks: number, ids: readonly NodeId[] = this.nodes.map(({ id }) => id)): void {
     for (let i = 0; i < ticks; i++) {
       this.tick(...ids);
@@ -229,18 +232,18 @@ export class Cluster {
     }
   }
 
-  /** Runs until this holds. @throws Violation if it does not within so many ticks */
+  /** @throws Violation if the condition is not met within `ticks` */
   runUntil(holds: () => boolean, what: string, ticks = 20 * this.electionTicks): void {
     for (let i = 0; i < ticks && !holds(); i++) this.run(1);
     must(holds(), () => `not within ${ticks} ticks: ${what}`);
   }
 
-  /** Those that run and take part, as this node has it. */
+  /** The running members, according to this node's configuration. */
   membersOf({ view }: SimNode): readonly SimNode[] {
     return this.live.filter(({ id }) => isMember(view.configuration, id));
   }
 
-  /** Runs until one leader is known to everybody that runs and takes part. */
+  /** Runs until all running members agree on a leader. */
   elect(): SimNode {
     const settled = () => {
       const { leader } = this;
@@ -252,11 +255,11 @@ export class Cluster {
     return leader;
   }
 
-  /** Makes this node the leader: nobody else's time passes until it is. */
+  /** Elects this node by ticking only its clock. */
   electThis(id: NodeId): SimNode {
     const node = this.node(id);
     for (let i = 0; i < 4 * this.electionTicks && !node.leads; i++) {
-      // The others' leader is long gone, by their clock, when this one asks.
+      // Assumes that the others no longer have an active leader.
       this.run(1, [id]);
     }
     must(node.leads, () => `${id} was not elected`);

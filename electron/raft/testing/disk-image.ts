@@ -1,11 +1,11 @@
-/** What a sequence of writes says: the log, term and vote as they stand after the last. */
+/** The log and hard state that result from a sequence of writes. */
 import type { Effect, Entry, HardState, Index, Term } from '../types.ts';
 
 export type DiskWrite = Omit<Extract<Effect, { type: 'persist' }>, 'type'>;
 
 export class DiskImage {
   hardState: HardState = { term: 0, vote: null, commit: 0 };
-  /** By index; with holes below a snapshot that came from elsewhere. */
+  /** By log index. Sparse below a received snapshot. */
   readonly #entries: Entry[] = [];
 
   static replay(writes: readonly DiskWrite[]): DiskImage {
@@ -18,7 +18,7 @@ export class DiskImage {
     return Math.max(0, this.#entries.length - 1);
   }
 
-  /** The log becomes what lies below `firstIndex` plus `entries`. */
+  /** Truncates the log at `firstIndex` and appends `entries`. */
   take({ firstIndex, entries, hardState }: DiskWrite): void {
     this.#entries.length = firstIndex;
     for (const entry of entries) this.#entries.push(entry);

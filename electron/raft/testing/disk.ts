@@ -1,7 +1,6 @@
 /**
- * A simulated disk. What is written lies in a buffer until a sync; a crash loses what was not synced, but
- * for as many of the oldest writes as chance had the disk take already (a torn tail). Snapshots have a
- * lane of their own.
+ * A simulated disk. Writes are buffered until a sync, and a crash keeps only a random prefix of the buffer (a
+ * torn tail). Snapshots have a separate queue.
  */
 import type { Index, Input, Restored, SnapshotMeta, Term } from '../types.ts';
 import { DiskImage, type DiskWrite } from './disk-image.ts';
@@ -15,11 +14,11 @@ type SnapshotTask =
 
 export class SimDisk {
   snapshot: StoredSnapshot | null = null;
-  /** The durable mark: acknowledged data was lost here. */
+  /** Durable marker that acknowledged data was lost. */
   damaged = false;
-  /** It takes writes and finishes none. */
+  /** While true, writes are accepted but never complete. */
   hangs = false;
-  /** Whole snapshots whose bytes did not check out. */
+  /** Number of received snapshots that failed verification. */
   rejections = 0;
   #journal: DiskWrite[] = [];
   #image = new DiskImage();
@@ -30,7 +29,6 @@ export class SimDisk {
   get hardState() {
     return this.#image.hardState;
   }
-  /** How many writes wait for a sync. */
   get unsynced(): number {
     return this.#buffer.length;
   }
@@ -39,7 +37,7 @@ export class SimDisk {
     return !this.hangs && this.#buffer.length + this.#tasks.length > 0;
   }
 
-  /** In which it would start after a crash now: a snapshot may be on disk before the write that holds its term. */
+  /** The term after a crash now. A snapshot may reach the disk before the hard state with its term. */
   get term(): Term {
     return Math.max(this.hardState.term, this.snapshot?.meta.term ?? 0);
   }
@@ -62,7 +60,7 @@ export class SimDisk {
     this.#buffer.push(write);
   }
 
-  /** Syncs the oldest `count` writes. @returns what to tell the core, or null if there was nothing */
+  /** Syncs the oldest `count` writes. Returns the input for the core, or null if there were none. */
   sync(count: number): Input | null {
     const done = this.hangs ? [] : this.#buffer.splice(0, count);
     for (const write of done) this.#take(write);
@@ -74,7 +72,7 @@ export class SimDisk {
     this.#tasks.push(task);
   }
 
-  /** Finishes the oldest piece of work on snapshots. @returns what to tell the core */
+  /** Completes the oldest snapshot task and returns the input for the core. */
   syncSnapshot(): Input | null {
     const task = this.hangs ? undefined : this.#tasks.shift();
     if (task === undefined) return null;
@@ -104,8 +102,8 @@ export class SimDisk {
   }
 
   /**
-   * Power fails.
-   * @param kept how many of the oldest unsynced writes the disk had taken already; undefined: as chance has it
+   * Simulates a power cut.
+   * @param kept how many of the oldest unsynced writes survive; random by default
    */
   crash(random: Random, kept?: number): void {
     this.hangs = false;
@@ -117,7 +115,7 @@ export class SimDisk {
     this.#incoming = null;
   }
 
-  /** The newest `lost` synced writes can no longer be read, but for the term and vote in the last of them. */
+  /** Corrupts the last `lost` synced writes, but keeps the hard state. */
   damage(lost: number): void {
     const { hardState } = this;
     const kept = this.#journal.slice(0, Math.max(0, this.#journal.length - lost));
@@ -128,7 +126,6 @@ export class SimDisk {
     this.damaged = true;
   }
 
-  /** Everything on it is gone. */
   wipe(): void {
     this.snapshot = null;
     this.#journal = [];

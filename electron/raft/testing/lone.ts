@@ -1,4 +1,7 @@
-/** One core without a cluster, fed by hand: for rules about a single message. It is node "a" of a, b and c. */
+/**
+ * Drives a single core by hand, for testing individual messages. By default it is node "a" of voters a, b and
+ * c.
+ */
 import { createCore } from '../core.ts';
 import type { Core, CoreOptions, CoreView, Effect, Entry, Input, Message, NodeId, Term } from '../types.ts';
 import { Random } from './random.ts';
@@ -6,7 +9,7 @@ import { Random } from './random.ts';
 export type LoneOptions = Partial<CoreOptions> &
   Readonly<{
     voters?: readonly NodeId[];
-    /** The terms of the entries on its disk, from index 1 on. */
+    /** Terms of the initial log entries, from index 1. */
     terms?: readonly Term[];
     term?: Term;
     vote?: NodeId | null;
@@ -23,7 +26,7 @@ export const entries = (first: number, ...terms: readonly Term[]): readonly Entr
 
 export class Lone {
   readonly core: Core;
-  /** Everything it said so far. */
+  /** All effects emitted so far. */
   readonly said: Effect[] = [];
   #lastWrite = 0;
   #read = 0;
@@ -72,17 +75,17 @@ export class Lone {
     for (let i = 0; i < count; i++) this.step({ type: 'tick' });
   }
 
-  /** The number of the last write that it asked for. */
+  /** Number of the last requested write. */
   get lastWrite(): number {
     return this.#lastWrite;
   }
 
-  /** Everything written so far, or up to this write, is on disk. */
+  /** Completes all writes up to `write`, by default all of them. */
   sync(write = this.#lastWrite): readonly Effect[] {
     return this.step({ type: 'persisted', write });
   }
 
-  /** What it sent since this was last asked. */
+  /** Messages sent since the last call. */
   sent(): readonly Readonly<{ to: NodeId; message: Message }>[] {
     const fresh = this.said.slice(this.#read);
     this.#read = this.said.length;
@@ -91,7 +94,7 @@ export class Lone {
     );
   }
 
-  /** Has it elected, by the votes of b (and itself). */
+  /** Elects this node with b's vote. */
   lead(): this {
     for (let i = 0; i < 40 && this.view.role === 'follower'; i++) this.ticks(1);
     this.receive('b', { type: 'preVoteReply', term: this.view.term + 1, granted: true });

@@ -1,4 +1,4 @@
-/** The simplest state machine: it remembers every command with its index, and who takes part. */
+/** A minimal state machine that records the commands and the configuration. */
 import type { Configuration, Entry, Index } from '../types.ts';
 import { must } from './violation.ts';
 
@@ -7,10 +7,10 @@ export type Applied = Readonly<{ index: Index; data: string }>;
 export class Machine {
   index: Index = 0;
   readonly commands: Applied[] = [];
-  /** In force at `index`. */
+  /** The configuration at `index`. */
   configuration: Configuration;
 
-  /** @param configuration in force before the first entry */
+  /** @param configuration the initial configuration */
   constructor(configuration: Configuration) {
     this.configuration = configuration;
   }
@@ -22,14 +22,14 @@ export class Machine {
     if (payload.kind === 'configuration') this.configuration = payload.configuration;
   }
 
-  /** As bytes that differ from node to node, so that a mixture of two snapshots cannot pass. */
+  /** Encodes differently on each node, so that a mix of two snapshots fails the checksum. */
   encode(by: string): Uint8Array {
     const { index, commands, configuration } = this;
     const text = JSON.stringify({ by: by.repeat(3), index, commands, configuration });
     return new TextEncoder().encode(`${checksum(text)} ${text}`);
   }
 
-  /** Null: these bytes are no whole snapshot. */
+  /** Returns null if the checksum does not match. */
   static decode(bytes: Uint8Array): Machine | null {
     const whole = new TextDecoder().decode(bytes);
     const text = whole.slice(whole.indexOf(' ') + 1);

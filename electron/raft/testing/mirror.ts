@@ -1,4 +1,4 @@
-/** The terms along a node's log in memory, as its `persist` effects tell them. */
+/** The terms of a node's in-memory log, reconstructed from its `persist` effects. */
 import type { Index, Restored, SnapshotMeta, Term } from '../types.ts';
 import type { DiskWrite } from './disk-image.ts';
 
@@ -15,7 +15,7 @@ export class LogMirror {
   get lastIndex(): Index {
     return this.#terms.length - 1;
   }
-  /** The entries up to here are known by a snapshot alone. */
+  /** Entries up to this index exist only in a snapshot. */
   get base(): Index {
     return this.#base;
   }

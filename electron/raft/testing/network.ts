@@ -1,10 +1,13 @@
-/** A simulated network: it loses, doubles, delays and reorders; links can be cut in one direction. */
+/**
+ * A simulated network that drops, duplicates, delays and reorders messages. Links can be cut in one
+ * direction.
+ */
 import type { Message, NodeId } from '../types.ts';
 import type { Random } from './random.ts';
 
 export type Packet = Readonly<{ from: NodeId; to: NodeId; message: Message }>;
 
-/** More than this under way: the oldest is lost. */
+/** Above this limit, the oldest packet is dropped. */
 const MAX_UNDER_WAY = 500;
 
 export class SimNetwork {
@@ -29,12 +32,12 @@ export class SimNetwork {
     if (this.#packets.length > MAX_UNDER_WAY) this.#packets.shift();
   }
 
-  /** Takes the packet at that place out, to deliver it; 0 is the oldest. */
+  /** Removes and returns the packet at `position`; 0 is the oldest. */
   take(place: number): Packet | null {
     return this.#packets.splice(place, 1)[0] ?? null;
   }
 
-  /** Loses those under way for which `lost` holds. */
+  /** Drops the in-flight packets that match. */
   lose(lost: (packet: Packet) => boolean): void {
     this.#packets = this.#packets.filter((packet) => !lost(packet));
   }
@@ -49,7 +52,7 @@ export class SimNetwork {
     this.cut(a, b);
     this.cut(b, a);
   }
-  /** Nobody in one group reaches anybody in another. */
+  /** Cuts all links between the groups. */
   partition(...groups: readonly (readonly NodeId[])[]): void {
     for (const group of groups)
       for (const other of groups)

@@ -1,4 +1,4 @@
-/** A simulated node: the core with its disk, its state machine and the driver that carries effects out. */
+/** A simulated node: a core with a disk, a state machine and a driver that executes its effects. */
 import { isMember } from '../configuration.ts';
 import { createCore } from '../core.ts';
 import type { Core, CoreOptions, CoreView, Effect, Input, NodeId } from '../types.ts';
@@ -15,7 +15,7 @@ export type World = Readonly<{
   network: SimNetwork;
   checker: Checker;
   clients: Clients;
-  /** Is told of each effect before it is carried out. */
+  /** Called with each effect before it is executed. */
   observe?: ((node: SimNode, effect: Effect) => void) | undefined;
 }>;
 
@@ -24,17 +24,15 @@ export class SimNode {
   readonly disk: SimDisk;
   machine: Machine;
   mirror: LogMirror;
-  /** How often it was started. */
   lives = 0;
   readonly #settings: NodeSettings;
   readonly #world: World;
   #core: Core | null = null;
   #view: CoreView;
   #before: CoreView;
-  /** What storage was last asked to drop. */
+  /** Index of the last snapshot requested. */
   #snapshotAsked = 0;
 
-  /** @param disk what it starts with */
   constructor(id: NodeId, settings: NodeSettings, world: World, disk = new SimDisk()) {
     this.id = id;
     this.disk = disk;
@@ -48,11 +46,11 @@ export class SimNode {
   get up(): boolean {
     return this.#core !== null;
   }
-  /** As of its last step, or of its last life. */
+  /** The view after the last step, which remains available after a crash. */
   get view(): CoreView {
     return this.#view;
   }
-  /** As it was when the step under way began. */
+  /** The view at the start of the current step. */
   get before(): CoreView {
     return this.#before;
   }
@@ -72,7 +70,7 @@ export class SimNode {
     this.#world.checker.stepped(this);
   }
 
-  /** Writes a snapshot of what is applied; it becomes durable later. */
+  /** Queues a snapshot of the applied state. It becomes durable later. */
   compact(): void {
     const { index } = this.machine;
     const term = this.mirror.termAt(index);
@@ -92,7 +90,7 @@ export class SimNode {
     if (done !== null) this.step(done);
   }
 
-  /** The process is gone; what its disk then does to unsynced writes is the caller's business. */
+  /** Stops the process. The caller decides what happens to unsynced writes. */
   stop(): void {
     this.#core = null;
     this.#world.clients.died(this.id);
@@ -116,7 +114,7 @@ export class SimNode {
     const { snapshot } = this.disk;
     if (snapshot === null) return new Machine(this.#settings.fallbackConfiguration);
     const machine = Machine.decode(snapshot.data);
-    if (machine === null) throw new Violation(`${this.id} put a broken snapshot in place`);
+    if (machine === null) throw new Violation(`${this.id} installed a corrupt snapshot`);
     this.#world.checker.restored(this, machine);
     return machine;
   }
@@ -142,7 +140,7 @@ export class SimNode {
       case 'restore':
         this.mirror.restore(effect.snapshot);
         this.machine = this.#loadSnapshot();
-        return must(this.machine.index >= effect.snapshot.index, () => `${this.id} restored too little`);
+        return must(this.machine.index >= effect.snapshot.index, () => `${this.id} restored an outdated snapshot`);
       case 'sendSnapshotChunk': {
         const { to, term, snapshot, offset } = effect;
         const chunk = this.disk.chunk(snapshot, offset, this.#settings.chunkBytes);
@@ -158,7 +156,7 @@ export class SimNode {
         this.disk.damaged = false;
         return;
       case 'dropped':
-        // Of somebody who is none any more: what is late of its answers.
+        // Late replies from a removed member are expected.
         if (effect.reason === 'not a member' && !isMember(this.#view.configuration, effect.from)) return;
         throw new Violation(`${this.id} dropped a message of ${effect.from}: ${effect.reason}`);
       case 'contradicted':

@@ -1,4 +1,4 @@
-/** A promise leaves only once a crash can no longer make it false (Raft fig. 2). */
+/** Checks that no message is sent before the state it depends on is durable (Raft fig. 2). */
 import type { Message, NodeId, CoreView } from '../types.ts';
 import type { SimDisk } from './disk.ts';
 import type { Machine } from './machine.ts';
@@ -17,7 +17,7 @@ export type ObservedNode = Readonly<{
   before: CoreView;
 }>;
 
-/** Compares what a message promises with what its sender's disk holds at this moment. */
+/** Checks a message's claims against its sender's disk. */
 export function checkPromise({ id, disk, mirror }: ObservedNode, message: Message, to: NodeId): void {
   const { term } = message;
   const durable = (holds: boolean) =>
@@ -39,7 +39,7 @@ export function checkPromise({ id, disk, mirror }: ObservedNode, message: Messag
     case 'heartbeat':
     case 'snapshotChunk':
     case 'timeoutNow':
-      // It says "I lead": its own vote is part of its majority.
+      // These claim leadership, which rests on the sender's own vote.
       return durable(hardState.term >= term);
     case 'preVote':
     case 'preVoteReply':

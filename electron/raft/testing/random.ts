@@ -6,7 +6,7 @@ export class Random {
     this.#state = Math.imul(seed + 1, 0x9e3779b1) | 0;
   }
 
-  /** Uniform in [0, 1). A property, so that it can be handed on alone. */
+  /** Uniform in [0, 1). An arrow function, so that it can be passed as a callback. */
   readonly next = (): number => {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);
@@ -14,12 +14,12 @@ export class Random {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   };
 
-  /** Uniform in 0 … below − 1. */
+  /** Uniform integer in [0, below). */
   int(below: number): number {
     return Math.floor(this.next() * below);
   }
 
-  /** Uniform in from … to, both included. */
+  /** Uniform integer in [from, to]. */
   between(from: number, to: number): number {
     return from + this.int(to - from + 1);
   }
@@ -28,14 +28,14 @@ export class Random {
     return this.next() < probability;
   }
 
-  /** @throws RangeError from an empty list */
+  /** @throws RangeError if the list is empty */
   pick<T>(items: readonly T[]): T {
     const item = items[this.int(items.length)];
     if (item === undefined) throw new RangeError('nothing to pick from');
     return item;
   }
 
-  /** One of the keys, each as likely as its weight says. */
+  /** Picks a key with probability proportional to its weight. */
   weighted<K extends string>(weights: Readonly<Record<K, number>>): K {
     const entries = Object.entries(weights) as [K, number][];
     let left = this.next() * entries.reduce((sum, [, weight]) => sum + weight, 0);

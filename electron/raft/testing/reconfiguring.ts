@@ -1,4 +1,4 @@
-/** Changes of who takes part, drawn at random: what an operator or a policy may ask of any node at any time. */
+/** Generates random membership changes, which an operator or the voter policy could request at any time. */
 import { isMember } from '../configuration.ts';
 import type { NodeId } from '../types.ts';
 import type { Cluster } from './cluster.ts';
@@ -16,9 +16,9 @@ type Kind = 'learn' | 'promote' | 'demote' | 'swap' | 'remove' | 'removeLeader' 
 
 const MAX_VOTERS = 5;
 
-/** Null: nothing fits, or it could leave too few that have forgotten nothing. */
+/** Returns null if no change applies or it could leave too few undamaged voters. */
 export function drawChange(cluster: Cluster, random: Random): DrawnChange | null {
-  // Of the voters one may have forgotten what it promised, and there must be enough others then.
+  // A damaged voter cannot vote, so a change could leave the cluster without a quorum.
   if (cluster.nodes.some((node) => node.disk.damaged && isInPlay(cluster, node))) return null;
   const { leader } = cluster;
   const node = leader !== null && random.chance(0.9) ? leader : random.pick(cluster.nodes);
@@ -86,7 +86,7 @@ function changed({ voters, learners, outside, usable, self }: Now, random: Rando
   }
 }
 
-/** Whether a configuration that is, or may yet be, in force names this node. */
+/** Whether the node is in any configuration that is active or could become active. */
 export function isInPlay(cluster: Cluster, { id }: SimNode): boolean {
   return (
     cluster.nodes.some(({ view }) => isMember(view.configuration, id)) ||
@@ -94,7 +94,7 @@ export function isInPlay(cluster: Cluster, { id }: SimNode): boolean {
   );
 }
 
-/** Whether all voters that are, or may yet be, in force can spare the memory of one among them. */
+/** Whether every possibly active voter set can tolerate one failure. */
 export function canSpareOne(cluster: Cluster): boolean {
   const inForce = cluster.checker.configurationAt(Infinity);
   return [inForce, ...cluster.nodes.map(({ view }) => view.configuration)].every(

@@ -1,10 +1,10 @@
-/** What is asked of a simulated run, of the core alone or of a whole shop. */
+/** Options shared by the core and shop simulators. */
 export type RunOptions = Readonly<{
-  /** What happens before it is healed. */
+  /** Number of steps before all faults are healed. */
   steps: number;
-  /** Nodes at the start; undefined: as the seed has it. */
+  /** Initial number of nodes. Derived from the seed by default. */
   nodes?: number | undefined;
-  /** Which steps are left out; undefined: none. */
+  /** Steps to skip. */
   without?: ReadonlySet<number> | undefined;
   trace?: ((line: string) => void) | undefined;
 }>;

@@ -1,4 +1,4 @@
-/** What can happen in a run, one thing at a time. */
+/** The actions of a simulation step. */
 import type { Message } from '../types.ts';
 import type { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
@@ -7,11 +7,11 @@ import type { Action, Plan } from './swarm-plan.ts';
 
 const MAX_NODES = 8;
 
-/** Is told what exactly is done, before it is. */
+/** Records an action's details before it runs. */
 export type Note = (what: () => string) => void;
 export type Act = Readonly<{ cluster: Cluster; action: Action; plan: Plan; random: Random; note: Note }>;
 
-/** Does one thing; `note` is told what exactly before it is done, so that the trace ends with the culprit. */
+/** Performs one action. It is traced first, so that a failing trace ends with the cause. */
 export function act({ cluster, action, plan, random, note }: Act): void {
   const node = random.pick(cluster.nodes);
   const other = random.pick(cluster.nodes);
@@ -33,7 +33,7 @@ export function act({ cluster, action, plan, random, note }: Act): void {
       note(() => node.id);
       return node.syncSnapshot();
     case 'write': {
-      // To whoever thinks it leads, for there may be two.
+      // Any node that believes it is leader; there may be two.
       const leaders = nodes.filter(({ leads }) => leads);
       const at = leaders.length > 0 && random.chance(0.8) ? random.pick(leaders) : node;
       note(() => at.id);
@@ -59,26 +59,26 @@ export function act({ cluster, action, plan, random, note }: Act): void {
       return;
     }
     case 'reboot':
-      // Back before anybody has given it up, and perhaps asked the same again.
+      // Restart before any timeout, so that the node may get the same request again.
       note(() => node.id);
       cluster.crash(node.id);
       return cluster.restart(node.id);
     case 'damage': {
-      // Two that have forgotten at once may well have lost what was committed.
+      // Two damaged nodes at once could really lose committed entries.
       if (!canSpareOne(cluster) || !isInPlay(cluster, node)) return;
       if (nodes.some((one) => one.disk.damaged && isInPlay(cluster, one))) return;
       note(() => node.id);
       return cluster.damage(node.id, random.between(1, 6));
     }
     case 'hang': {
-      // Of one that leads, mostly: there it does harm. A crash or a mending ends it.
+      // Prefer the leader, where a stall matters most. Cleared by a crash or `mend`.
       const victim = random.chance(0.7) ? (cluster.leader ?? node) : node;
       note(() => victim.id);
       victim.disk.hangs = true;
       return;
     }
     case 'fallBehind': {
-      // It has too much to apply, or has caught up; a crash ends it, and so does a mending.
+      // Sets or clears an apply backlog. Also cleared by a crash or `mend`.
       const behind = random.chance(0.7);
       note(() => `${node.id} ${behind}`);
       return node.step({ type: 'behind', behind });
@@ -98,13 +98,13 @@ export function act({ cluster, action, plan, random, note }: Act): void {
       return network.partition(one, rest);
     }
     case 'depose': {
-      // The others notice at once that it is gone, and it does not.
+      // The others see a disconnect immediately; the leader does not.
       const { leader } = cluster;
       note(() => leader?.id ?? '-');
       return leader === null ? undefined : cluster.isolate(leader.id);
     }
     case 'usurp': {
-      // The leader is cut off in the middle of whatever it does, and another hurries to take its place.
+      // Isolate the leader mid-operation and rush another node into an election.
       const { leader } = cluster;
       network.mend();
       if (leader !== null) cluster.isolate(leader.id);

@@ -1,4 +1,4 @@
-/** What a seed draws at its start: the cluster, and how often what happens to it. */
+/** Derives a run's cluster settings and action weights from its seed. */
 import { Cluster } from './cluster.ts';
 import type { Random } from './random.ts';
 
@@ -35,7 +35,7 @@ export type Plan = Readonly<{
   lag: number;
 }>;
 
-/** @param nodes how many vote at first; undefined: drawn too */
+/** @param nodes initial number of voters; random if undefined */
 export function drawCluster(random: Random, seed: number, nodes: number | undefined): Cluster {
   const size = random.pick([1, 2, 3, 3, 3, 3, 4, 5, 5]);
   const electionTicks = random.between(3, 7);
@@ -59,7 +59,7 @@ export function drawCluster(random: Random, seed: number, nodes: number | undefi
   });
 }
 
-/** Swarm testing: each run leaves some faults out, so that they do not hide each other. */
+/** Swarm testing: each run omits some faults so that they do not mask each other. */
 export function drawPlan(random: Random): Plan {
   const maybe = (weight: number) => (random.chance(0.5) ? weight : 0);
   return {

@@ -1,6 +1,6 @@
 /**
- * A run of one seed: a cluster drawn at random under faults drawn at random, then healed. First safety,
- * then liveness. Everything follows from the seed, so a run that failed can be had again.
+ * Runs one seed: checks safety in a random cluster under random faults, then heals it and checks liveness.
+ * The seed determines the whole run, so failures can be replayed.
  */
 import type { Cluster } from './cluster.ts';
 import type { SimNode } from './node.ts';
@@ -16,11 +16,11 @@ export type RunResult = Readonly<{
   leaders: number;
   committed: number;
   reads: number;
-  /** Configurations committed, the founding one not counted. */
+  /** Committed configurations, excluding the initial one. */
   changes: number;
 }>;
 
-/** @throws Violation (or what the core throws) at the first thing that is wrong */
+/** @throws Violation, or the core's own error, at the first failure */
 export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptions): RunResult {
   const random = new Random(seed);
   const cluster = drawCluster(random, seed, nodes);
@@ -29,7 +29,7 @@ export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptio
   cluster.network.duplication = random.pick([0, 0, 0.05, 0.2]);
   for (let step = 0; step < steps; step++) {
     if (without?.has(step)) continue;
-    // Each has a chance of its own, so that one can be left out and the others stay what they were.
+    // Each step has its own generator, so that skipping one does not change the others.
     const chance = new Random(Math.imul(seed, 1_000_003) + step);
     const action = chance.weighted(plan.weights);
     const note: Note = (what) => trace?.(`${step} ${action} ${what()}`);
@@ -37,7 +37,7 @@ export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptio
   }
   const lame = drawLame(cluster, random);
   heal(cluster, lame);
-  trace?.(`healed, but for ${lame === null ? 'nobody' : `${lame.node.id}: ${lame.how}`}`);
+  trace?.(`healed, permanent fault on ${lame === null ? 'nobody' : `${lame.node.id}: ${lame.how}`}`);
   checkLiveness(cluster);
   const { readable } = cluster.clients.counts;
   const { leaders, committed, configurations } = cluster.checker;
@@ -50,10 +50,10 @@ export function runSeed(seed: number, { steps, nodes, without, trace }: RunOptio
   };
 }
 
-/** One that is not healed: it stays off, or its disk hangs for good. */
+/** A node that is not healed: it stays down, or its disk stays stalled. */
 type Lame = Readonly<{ node: SimNode; how: 'absent' | 'disk hangs' }>;
 
-/** Null: everybody is healed. Only where the others can do without it. */
+/** Picks a permanent fault only if the cluster can tolerate one. Null means that all nodes are healed. */
 function drawLame(cluster: Cluster, random: Random): Lame | null {
   const how = random.pick(['absent', 'disk hangs'] as const);
   const node = how === 'absent' ? random.pick(cluster.nodes) : (cluster.leader ?? random.pick(cluster.nodes));
@@ -70,23 +70,25 @@ function heal(cluster: Cluster, lame: Lame | null): void {
   for (const node of nodes) {
     node.disk.hangs = node === lame?.node && lame.how === 'disk hangs' && node.up;
     if (node !== lame?.node || lame.how !== 'absent') cluster.restart(node.id);
-    // Whatever waits to be applied is applied one day.
+    // An apply backlog always clears eventually.
     node.step({ type: 'behind', behind: false });
   }
 }
 
-/** A leader whose disk does not take a write leads no longer, soon after the others' disks did. */
+/** A leader with a stalled disk must be replaced soon after its next write. */
 function replaceLame(cluster: Cluster): void {
   const { leader } = cluster;
   if (leader?.disk.hangs !== true) return;
   cluster.write(leader.id);
   cluster.runUntil(
     () => cluster.leader?.disk.hangs === false,
-    `${leader.id}, whose disk hangs, leads no longer`,
+    `${leader.id}, whose disk is stalled, is replaced`,
   );
 }
 
-/** Within bounded time: a leader, equal logs, what is asked now is done, nobody waits for ever. */
+/**
+ * Within a bounded time, a leader is elected, logs converge, new requests succeed and none is left pending.
+ */
 function checkLiveness(cluster: Cluster): void {
   const { clients, checker } = cluster;
   cluster.settle();
@@ -95,8 +97,8 @@ function checkLiveness(cluster: Cluster): void {
     const view = cluster.leader?.view;
     return view?.configurationCommitted === true && view.configuration.outgoing.length === 0;
   };
-  cluster.runUntil(settled, 'the change under way is done');
-  // What was too much uncommitted to take more is committed meanwhile.
+  cluster.runUntil(settled, 'the pending membership change completes');
+  // Let the uncommitted backlog drain so that proposals are accepted.
   cluster.run(2 * cluster.electionTicks);
   replaceLame(cluster);
   const leader = cluster.elect();
@@ -107,7 +109,7 @@ function checkLiveness(cluster: Cluster): void {
     view.commit === leader.view.lastIndex && view.lastIndex === leader.view.lastIndex;
   cluster.runUntil(() => nodes.every(done), 'equal logs, all committed');
   cluster.run(2 * cluster.electionTicks);
-  must(clients.waiting.length === 0, () => `${clients.waiting.length} questions were never answered`);
+  must(clients.waiting.length === 0, () => `${clients.waiting.length} requests were never answered`);
   for (const ref of reads) must(clients.readAt.has(ref), () => `read ${ref} failed in a healthy cluster`);
   for (const command of commands)
     must(clients.appliedAt.has(command), () => `${command} was never committed`);

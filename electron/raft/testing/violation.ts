@@ -1,4 +1,4 @@
-/** A promise of consensus was broken in a simulated run. */
+/** A safety or liveness property was violated in a simulation. */
 export class Violation extends Error {
   override readonly name = 'Violation';
 }

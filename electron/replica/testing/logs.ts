@@ -1,4 +1,4 @@
-/** Logs for the state machine, and what is in it. */
+/** Builds logs for state machine tests and dumps the resulting state. */
 import { canonical } from '../../../shared/domain/canonical.ts';
 import type { Command } from '../../../shared/domain/commands.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
@@ -7,7 +7,7 @@ import { encodeEnvelope, type Proposal } from '../envelope.ts';
 import type { Machine } from '../machine.ts';
 import { firstEntry } from './workplace.ts';
 
-/** A log of these bodies behind the founding entry, an hour apart. */
+/** A log with the bootstrap entry followed by these bodies, an hour apart. */
 export function logOf(bodies: readonly Proposal[]): Entry[] {
   const commands = bodies.map((body, n): Entry => {
     const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body }, RULES_VERSION);
@@ -16,7 +16,7 @@ export function logOf(bodies: readonly Proposal[]): Entry[] {
   return [firstEntry(['a']), ...commands];
 }
 
-/** Commands of one node, a few of them under way at a time, some under a key. */
+/** Wraps commands in one session, with a few in flight at a time and some with idempotency keys. */
 export function bodiesOf(commands: readonly Command[]): Proposal[] {
   const runs = commands.map((command, n): Proposal => {
     const seq = n + 1;
@@ -26,7 +26,7 @@ export function bodiesOf(commands: readonly Command[]): Proposal[] {
   return [{ type: 'open', node: 'a', session: 'a:1' }, ...runs];
 }
 
-/** Everything in a machine, in an order that does not depend on how it came about. */
+/** The full state in canonical order. */
 export function stateOf(machine: Machine): string[] {
   return Array.from(machine.freeze().records, (record) => canonical(JSON.parse(record))).sort();
 }

@@ -1,6 +1,6 @@
 /**
- * A node's durable memory without a disk: what was written outlives the node that wrote it, each
- * write takes a turn of the event loop, and failures come when asked for.
+ * In-memory storage that survives a node restart. Each write takes one event loop turn, and failures can be
+ * injected.
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Entry, HardState, Index, Restored, SnapshotMeta } from '../../raft/types.ts';
@@ -15,19 +15,19 @@ export class MemoryStorage implements Storage {
   hardState: HardState = { term: 0, vote: null, commit: 0 };
   entries: readonly Entry[] = [];
   snapshot: Snapshot | null = null;
-  /** One whose file has gone bad. */
+  /** A snapshot to report as corrupt. */
   rotten: Snapshot | null = null;
-  /** What was acknowledged here may be lost. */
+  /** Whether acknowledged entries may have been lost. */
   damaged = false;
-  /** What every write fails with from now on. */
+  /** If set, every write fails with this error. */
   failure: Error | null = null;
-  /** Everything up to here was dropped because a snapshot covers it. */
+  /** The log is compacted up to this index. */
   dropped: Index = 0;
-  /** Reading a snapshot begins once this is resolved. */
+  /** Snapshot reads wait for this promise. */
   reading: Promise<void> = Promise.resolve();
-  /** Each write ends once what this returns is resolved. */
+  /** Each write waits for the returned promise. */
   writing: () => Promise<void> = turn;
-  /** Times this was closed. */
+  /** Number of `close` calls. */
   closed = 0;
   #incoming: Buffer = Buffer.alloc(0);
 
@@ -35,7 +35,7 @@ export class MemoryStorage implements Storage {
     return { ...this.restored(), findings: [] };
   }
 
-  /** What a node that starts now finds. */
+  /** The state that a node would start from. */
   restored(): Restored {
     const snapshot = this.snapshot?.meta ?? null;
     const entries = this.entries.filter(({ index }) => index > (snapshot?.index ?? 0));

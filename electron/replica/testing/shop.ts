@@ -1,7 +1,6 @@
 /**
- * Real replicas on simulated time: their timers and clocks are moved by hand, links are in memory and
- * can be meddled with, storage outlives the node. Between steps of time the event loop turns until
- * what was set off has run its course, so a test takes as long as its work and not as its clock says.
+ * Real replicas with fake timers, an interceptable in-memory transport and storage that survives restarts.
+ * The event loop runs between time steps, so tests never wait in real time.
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
@@ -13,16 +12,16 @@ import { systemClock } from '../stamps.ts';
 import { parseWire, type WireMessage } from '../wire.ts';
 import { firstEntry, Workplace } from './workplace.ts';
 
-/** What becomes of a message: as usual, nothing, or later by so many milliseconds. */
+/** Delivers a message, drops it, or delays it by `later` ms. */
 type Fate = 'pass' | 'lose' | Readonly<{ later: number }>;
 type Meddler = (from: NodeId, to: NodeId, message: WireMessage) => Fate;
 
 const STEP_MS = 10;
 const TURNS = 6;
 
-/** A shop whose nodes are started, on time that only the test moves; it closes when the test ends. */
+/** Starts a cluster on fake timers and stops it when the test ends. */
 export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c']): Promise<Shop> {
-  // With `performance`, by which slices end: how many turns some work takes must not depend on the machine.
+  // Fake `performance` too, so that time slices do not depend on machine speed.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
   const shop = new Shop(ids, { ...defaultTiming, ...timing });
   onTestFinished(async () => {
@@ -35,7 +34,7 @@ export async function openShop(timing: Partial<Timing> = {}, ids = ['a', 'b', 'c
 
 export class Shop {
   now = 1_000;
-  /** By how many ms a node's wall clock is ahead of that. */
+  /** Offset in ms of each node's wall clock from `now`. */
   readonly clocksAhead = new Map<NodeId, number>();
   readonly #ids: readonly NodeId[];
   readonly #timing: Timing;
@@ -58,7 +57,7 @@ export class Shop {
     return node;
   }
 
-  /** Starts a node, again if it ran before, from what is in its storage. */
+  /** Starts or restarts a node from its storage. */
   async start(id: NodeId): Promise<void> {
     const node = this.node(id);
     const boot = { counter: this.#boots, nonce: String(this.#boots) };
@@ -78,7 +77,7 @@ export class Shop {
         wall: () => this.now + (this.clocksAhead.get(id) ?? 0),
         monotonic: () => this.now,
       },
-      // A small generator: the same run every time.
+      // Seeded, so that runs are deterministic.
       random: () => (this.#seed = (this.#seed * 48_271) % 0x7fffffff) / 0x7fffffff,
       on: node.events,
     };
@@ -101,12 +100,15 @@ export class Shop {
     for (const other of this.#ids) if (other !== id) this.#network.heal(id, other);
   }
 
-  /** Sends a message in a node's name, as an earlier or another boot of it would. */
+  /** Sends a message as `from`, as another boot of that node might. */
   say(from: NodeId, to: NodeId, message: WireMessage): void {
     this.#links.get(from)?.send(to, message);
   }
 
-  /** Has every message pass by here first. @returns to end it */
+  /**
+   * Passes every message through `interceptor`.
+   * @returns a function that removes it
+   */
   meddle(meddler: Meddler): () => void {
     this.#meddlers.add(meddler);
     return () => {
@@ -114,7 +116,7 @@ export class Shop {
     };
   }
 
-  /** Moves time. */
+  /** Advances time. */
   async run(ms: number): Promise<void> {
     for (const end = this.now + ms; this.now < end;) {
       this.now += STEP_MS;
@@ -123,7 +125,7 @@ export class Shop {
     }
   }
 
-  /** Moves time until that holds. */
+  /** Advances time until the condition holds. */
   async until(what: string, holds: () => boolean, limitMs = 10_000): Promise<void> {
     const end = this.now + limitMs;
     while (!holds()) {
@@ -132,7 +134,10 @@ export class Shop {
     }
   }
 
-  /** Moves time until the promise is settled. @returns its value, or the error that it was rejected with */
+  /**
+   * Advances time until the promise settles.
+   * @returns its value or rejection error
+   */
   async settled<T>(promise: Promise<T>): Promise<T | Error> {
     let settled = false;
     const result = promise
@@ -144,13 +149,16 @@ export class Shop {
     return result;
   }
 
-  /** The one node that leads, or null. */
+  /** The leader if there is exactly one, otherwise null. */
   leader(): NodeId | null {
     const leaders = this.#ids.filter((id) => this.node(id).replica?.status().core.role === 'leader');
     return leaders.length === 1 ? (leaders[0] ?? null) : null;
   }
 
-  /** Moves time until one leads and every node that runs has a session. @returns who leads */
+  /**
+   * Advances time until there is a leader and every running node has a session.
+   * @returns the leader
+   */
   async ready(): Promise<NodeId> {
     await this.until('a leader', () => this.leader() !== null);
     for (const id of this.#ids) {

@@ -1,4 +1,4 @@
-/** One node of a test's shop: what of it outlives a restart, and what it told. */
+/** One node of a test cluster: its storage, which survives restarts, and the events it emitted. */
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Change } from '../../../shared/domain/model.ts';
 import { type Command, CommandSchema } from '../../../shared/domain/commands.ts';
@@ -11,7 +11,7 @@ import { MemoryStorage } from './memory-storage.ts';
 export class Workplace {
   readonly id: NodeId;
   readonly storage = new MemoryStorage();
-  /** Null while it does not run. */
+  /** Null while stopped. */
   replica: Replica | null = null;
   readonly changes: Change[] = [];
   resets = 0;
@@ -39,22 +39,22 @@ export class Workplace {
   }
 
   get running(): Replica {
-    if (this.replica === null) throw new Error(`${this.id} does not run`);
+    if (this.replica === null) throw new Error(`${this.id} is not running`);
     return this.replica;
   }
 
-  /** How many printers of that model are on record here: 1 where an addition was applied once. */
+  /** Counts printers of this model, which shows how often `addPrinter` was applied. */
   printers(model: string): number {
     return [...this.running.shop.printers.values()].filter((printer) => printer.model === model).length;
   }
 }
 
-/** A change that would show if it were made twice: its printers have generated ids. */
+/** A non-idempotent command: each application creates a printer with a new id. */
 export function addPrinter(model: string): Command {
   return CommandSchema.parse({ type: 'printer.create', maker: 'Prusa', model });
 }
 
-/** What every member of a shop writes for itself as the log's beginning. */
+/** The bootstrap entry that every initial member writes locally. */
 export function firstEntry(ids: readonly NodeId[]): Entry {
   const founding: Founding = {
     clusterId: 'cluster-1',

@@ -1,9 +1,8 @@
 /**
- * A process that writes to a data directory until it is killed: appends of all sizes, overrides, term
- * changes, snapshots, dropped segments. Says on standard output what it is about to write and what
- * has been acknowledged; the kernel keeps that when the process dies.
- *
- *   node --import tsx append-loop.ts DIRECTORY SEED
+ * Writes to a data directory until killed: appends of all sizes, overwrites, term changes, snapshots and
+ * segment drops. Reports each write to stdout before and after, synchronously, so that the reports survive
+ * the kill.
+ * Usage: node --import tsx append-loop.ts DIRECTORY SEED
  */
 import { writeSync } from 'node:fs';
 import type { Entry, Index, Term } from '../../raft/types.ts';

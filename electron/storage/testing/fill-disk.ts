@@ -1,4 +1,6 @@
-/** Appends until that fails; says how many were acknowledged, how it failed, and how the next one did. */
+/**
+ * Appends until the disk is full, then prints the number of acknowledged entries and the first two errors.
+ */
 import { openStorage } from '../open.ts';
 
 const storage = await openStorage(process.argv[2] ?? '.', { freeBytes: () => Promise.resolve(0) });

@@ -1,4 +1,4 @@
-/** Says `ready`, waits for a line, tries for the lock, says what came of it, and stays. */
+/** Prints `ready`, waits for a line, tries to take the lock, prints the result and keeps running. */
 import { createInterface } from 'node:readline';
 import { messageOf } from '../../../shared/contract/message-of.ts';
 import { lockDirectory } from '../lock.ts';

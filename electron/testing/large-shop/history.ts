@@ -1,6 +1,6 @@
 /**
- * What has been done in a shop that has been at work for long: 200 printers, 5,000 spools, 100,000 finished jobs with
- * their prints, 150 that print now and 1,000 that wait.
+ * Generates a long-running shop: 200 printers, 5,000 spools, 100,000 finished jobs with their prints, 150
+ * running jobs and 1,000 queued ones.
  */
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 
@@ -13,10 +13,10 @@ const SLOTS = 5;
 const MATERIALS = ['PLA', 'PETG', 'ABS', 'ASA', 'TPU'];
 const COLOURS = ['Black', 'White', 'Red', 'Blue', 'Grey', 'Orange', 'Green', 'Natural'];
 
-/** Every fourth printer is free, with a wider nozzle; the others print. */
+/** Every fourth printer is idle and has a wider nozzle. The rest are printing. */
 const isFree = (printer: number) => printer % 4 === 0;
 
-/** All of it, in the order in which it was done. @param finishedJobs how many it has */
+/** Yields all commands in chronological order. */
 export function* history(finishedJobs: number): Generator<CommandInput> {
   yield* printers();
   yield* spools();
@@ -79,5 +79,5 @@ function* queued(): Generator<CommandInput> {
   }
 }
 
-/** Of a list that is not empty, over and over. */
+/** Cycles through a non-empty list. */
 const pick = <T>(from: readonly T[], n: number): T => from[n % from.length] as T;

@@ -1,4 +1,4 @@
-/** Puts a state into data directories, as if their workstations had run until now and been stopped. */
+/** Writes a state into data directories, as if their workstations had built it up and then stopped. */
 import { cp } from 'node:fs/promises';
 import type { ClusterFile } from '../../cluster-file.ts';
 import { writeBelonging } from '../../found.ts';
@@ -10,7 +10,7 @@ import { writeSnapshot } from '../../replica/snapshots.ts';
 import { openStorage } from '../../storage/open.ts';
 import { TERM } from './machine.ts';
 
-/** Of a member of the shop; its identity lies in the directory already. */
+/** A member's data directory, which must already contain its identity. */
 export type Place = Readonly<{ node: string; directory: string }>;
 
 export async function layRecords(
@@ -19,7 +19,7 @@ export async function layRecords(
   places: readonly Place[],
 ): Promise<void> {
   const [first, ...others] = places;
-  if (first === undefined) throw new RangeError('There is nowhere to put it.');
+  if (first === undefined) throw new RangeError('At least one data directory is required.');
   const storage = await openStorage(recordsOf(first.directory));
   try {
     await writeSnapshot(storage, machine.freeze(), () => true);
@@ -32,7 +32,7 @@ export async function layRecords(
     await cp(recordsOf(first.directory), recordsOf(directory), { recursive: true });
   for (const { node, directory } of places) {
     const belonging = belongingFor(directory, null, { kind: 'member', path: directory, cluster, node });
-    if (belonging === null) throw new Error(`${node} belongs nowhere.`);
+    if (belonging === null) throw new Error(`${node} has no membership record.`);
     const { clusterId, shop } = belonging.founding;
     await claimRecords(recordsOf(directory), { node, clusterId, shop });
     await writeBelonging(directory, { ...belonging, started: true });

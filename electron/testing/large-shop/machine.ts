@@ -1,4 +1,4 @@
-/** The state of a node that has applied the whole history, entry by entry. */
+/** Builds a state machine by applying the whole generated history. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { ClusterFile } from '../../cluster-file.ts';
@@ -7,18 +7,18 @@ import { Machine } from '../../replica/machine.ts';
 import { configurationOf } from '../../restore.ts';
 import { FINISHED, history } from './history.ts';
 
-/** The term in which all of it was written. */
+/** The term of every entry. */
 export const TERM = 1;
 const SESSION = 'history:1';
 const BEGUN_AT = 1_700_000_000_000;
 const TURN_EVERY = 1_000;
 
-/** What the log of a shop begins with that was laid out by this file. */
+/** The bootstrap record for a cluster file. */
 export function foundingOf({ v, clusterId, shop, members, authority }: ClusterFile): Founding {
   return { v, clusterId, epoch: 0, shop, members, authority };
 }
 
-/** @throws Error where a rule refuses what the history says was done */
+/** @throws Error if a generated command is refused */
 export async function buildMachine(founding: Founding, finishedJobs = FINISHED): Promise<Machine> {
   const machine = new Machine();
   const configuration = configurationOf(founding);

@@ -24,41 +24,41 @@ const read = (value: string | null, called: number, returned: number, name = 'x'
 const kindOf = (...history: Op[]) => check(REGISTERS, history).kind;
 
 describe('a history is linearizable', () => {
-  it('where nothing happened', () => expect(kindOf()).toBe('linearizable'));
+  it("if it is empty", () => expect(kindOf()).toBe('linearizable'));
 
-  it('where one thing comes after the other', () =>
+  it("if it is sequential", () =>
     expect(kindOf(write('a', 0, 1), read('a', 2, 3), write('b', 4, 5), read('b', 6, 7))).toBe(
       'linearizable',
     ));
 
-  it('where a read beside a write sees the old or the new', () => {
+  it("if a read concurrent with a write sees either value", () => {
     expect(kindOf(write('a', 0, 1), write('b', 2, 9), read('a', 3, 4))).toBe('linearizable');
     expect(kindOf(write('a', 0, 1), write('b', 2, 9), read('b', 3, 4))).toBe('linearizable');
   });
 
-  it('where writes at the same time are seen in one order', () =>
+  it("if concurrent writes are seen in one order", () =>
     expect(kindOf(write('a', 0, 9), write('b', 0, 9), read('a', 10, 11))).toBe('linearizable'));
 
-  it('where a write without an answer is seen late, or never', () => {
+  it("if an unacknowledged write is seen late or never", () => {
     expect(kindOf(write('a', 0, Infinity), read(null, 1, 2), read('a', 50, 60))).toBe('linearizable');
     expect(kindOf(write('a', 0, Infinity), read(null, 50, 60))).toBe('linearizable');
   });
 
-  it('where each register is, whatever the others do', () =>
+  it("if each register is linearizable on its own", () =>
     expect(kindOf(write('a', 0, 1, 'x'), read(null, 2, 3, 'y'))).toBe('linearizable'));
 });
 
 describe('a history is a violation', () => {
-  it('where a read is stale: what was acknowledged before it is not seen', () => {
+  it("if a read misses an acknowledged write", () => {
     const stale = read(null, 2, 3);
     const verdict = check(REGISTERS, [write('a', 0, 1), stale]);
     expect(verdict).toMatchObject({ kind: 'violation', partition: 'x', stuck: stale });
   });
 
-  it('where what was seen is gone again', () =>
+  it("if an observed value disappears", () =>
     expect(kindOf(write('a', 0, 9), read('a', 1, 2), read(null, 3, 4))).toBe('violation'));
 
-  it('where two readers see two writes in two orders', () =>
+  it("if readers see two writes in different orders", () =>
     expect(
       kindOf(
         write('a', 0, 1),
@@ -70,22 +70,22 @@ describe('a history is a violation', () => {
       ),
     ).toBe('violation'));
 
-  it('where something is read that nobody wrote', () =>
+  it("if a value is read that was never written", () =>
     expect(kindOf(write('a', 0, 1), read('z', 2, 3))).toBe('violation'));
 
-  it('where a write without an answer is seen, and is then not there', () =>
+  it("if an unacknowledged write is seen and then disappears", () =>
     expect(kindOf(write('a', 0, Infinity), read('a', 1, 2), read(null, 3, 4))).toBe('violation'));
 
-  it('where a write without an answer is seen before it was called', () =>
+  it("if an unacknowledged write is seen before it was called", () =>
     expect(kindOf(read('a', 0, 1), write('a', 2, Infinity))).toBe('violation'));
 });
 
-it('a history that would take too long is told as undecided, and as nothing else', () => {
+it("returns undecided when the search budget runs out", () => {
   const writes = Array.from({ length: 12 }, (_, n) => write(`${n}`, 0, 100));
   expect(check(REGISTERS, [...writes, read('z', 101, 102)], 50).kind).toBe('undecided');
 });
 
-/** Every order of the operations, without any cleverness. */
+/** Brute-force reference that tries every order. */
 function isLinearizable(history: readonly Op[], state: string | null = null): boolean {
   if (history.every(({ returned }) => returned === Infinity)) return true;
   return history.some((operation, n) => {
@@ -103,7 +103,7 @@ const operation = fc
     return write(seen ?? 'c', called, luck === 0 ? Infinity : called + lasts);
   });
 
-it('the search agrees with trying every order', () => {
+it("agrees with a brute-force search", () => {
   const seen = { linearizable: 0, violation: 0, undecided: 0 };
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
@@ -113,11 +113,11 @@ it('the search agrees with trying every order', () => {
     }),
     { numRuns: 3_000 },
   );
-  // Of both there were enough to mean something.
+  // Both verdicts occurred often enough.
   expect(Math.min(seen.linearizable, seen.violation)).toBeGreaterThan(200);
 });
 
-it('a history of 2,000 operations of ten clients, and the same with one stale read, are told apart in time', () => {
+it("checks 2,000 operations by ten clients in time, with and without a stale read", () => {
   const history = busy(2_000);
   expect(check(REGISTERS, history).kind).toBe('linearizable');
   const last = history.at(-1)!;
@@ -125,7 +125,7 @@ it('a history of 2,000 operations of ten clients, and the same with one stale re
   expect(check(REGISTERS, [...history, stale]).kind).toBe('violation');
 });
 
-/** Ten clients at one register, whose operations take effect in the middle of their time. */
+/** Ten clients on one register. Each operation takes effect halfway through. */
 function busy(size: number): Op[] {
   let held: string | null = null;
   return Array.from({ length: size }, (_, n) => {
@@ -138,8 +138,8 @@ function busy(size: number): Op[] {
   });
 }
 
-describe('a recorder', () => {
-  it('keeps what had an answer and what has none, and leaves out what certainly was not done', () => {
+describe("Recorder", () => {
+  it("keeps completed and unknown operations and omits failed ones", () => {
     let now = 0;
     const recorder = new Recorder<RegisterInput, RegisterOutput>(() => (now += 1));
     const input: RegisterInput = { kind: 'read', name: 'x' };

@@ -1,8 +1,7 @@
 /**
- * Whether a history is linearizable: whether every operation can be given one moment between its call and its
- * return at which it takes effect, so that all answers are right. Wing and Gong's search (J. Parallel Distrib.
- * Comput. 1993) with Lowe's memory of what was tried (Concurrency Computat. 2017), one part after the other, as
- * porcupine does it.
+ * Checks whether a history is linearizable: whether each operation can take effect at one instant between its
+ * call and return, consistent with all results. Uses Wing and Gong's search (J. Parallel Distrib. Comput.
+ * 1993) with Lowe's memoisation (Concurrency Computat. 2017) per partition, like Porcupine.
  */
 import type { Operation } from './history.ts';
 import type { Model, Partition } from './model.ts';
@@ -12,15 +11,15 @@ export type Verdict<Input, Output> =
   | Readonly<{
       kind: 'violation';
       partition: string;
-      /** The longest order that could be found, … */
+      /** The longest valid order found. */
       order: Partition<Input, Output>;
-      /** … and what cannot come behind it, though it had returned. */
+      /** A completed operation that cannot follow `order`. */
       stuck: Operation<Input, Output>;
     }>
-  /** Not decided within the steps that were allowed. */
+  /** The step budget ran out. */
   | Readonly<{ kind: 'undecided'; partition: string }>;
 
-/** What is tried for one part before it is given up. */
+/** Default step budget per partition. */
 const STEPS = 5_000_000;
 
 export function check<State, Input, Output>(
@@ -51,11 +50,14 @@ function partitions<State, Input, Output>(
   return parts;
 }
 
-/** Calls and returns in the order of time, linked, so that what was placed can be lifted out and put back. */
+/**
+ * A call or return in a time-ordered linked list, from which operations are removed and restored when
+ * backtracking.
+ */
 type Event = {
   readonly operation: number;
   readonly isCall: boolean;
-  /** Of a call: the return. */
+  /** For a call, its return event. */
   match: Event | null;
   previous: Event;
   next: Event | null;
@@ -76,7 +78,7 @@ function search<State, Input, Output>(
   let state = model.initial;
   let event = head.next;
   for (let step = 0; ; step += 1) {
-    // Only what never returned is left: that may have had no effect at all.
+    // Only operations that never returned remain, and they may have had no effect.
     if (event === null || !hasReturn(head.next, part)) return 'linearizable';
     if (step >= steps) return 'undecided';
     const operation = at(part, event.operation);
@@ -98,7 +100,7 @@ function search<State, Input, Output>(
       event = event.next;
       continue;
     }
-    // It had returned, and nothing that was called before its return fits here.
+    // No operation called before this return fits here, so backtrack.
     if (longest === null || order.length > longest.order.length) {
       longest = { order: order.map(({ call }) => at(part, call.operation)), stuck: operation };
     }
@@ -113,7 +115,7 @@ function search<State, Input, Output>(
 
 function at<T>(list: readonly T[], index: number): T {
   const found = list[index];
-  if (found === undefined) throw new RangeError(`There is nothing at ${index}.`);
+  if (found === undefined) throw new RangeError(`No element at index ${index}.`);
   return found;
 }
 
@@ -122,7 +124,7 @@ function linked(part: Partition<unknown, unknown>): Event {
     { time: called, isCall: true, operation },
     { time: returned, isCall: false, operation },
   ]);
-  // At one and the same time calls come first: the two then overlap, which allows more orders.
+  // On a tie, calls sort first so that the operations count as concurrent.
   moments.sort((a, b) => (a.time === b.time ? Number(b.isCall) - Number(a.isCall) : a.time - b.time));
   const head = { operation: -1, isCall: false, match: null, next: null } as unknown as Event;
   head.previous = head;
@@ -156,7 +158,7 @@ function lift(call: Event): void {
   }
 }
 
-/** In the reverse order of `lift`, with the links that the event kept. */
+/** Reverses `lift`, using the pointers the events still hold. */
 function putBack(call: Event): void {
   for (const event of [call.match, call]) {
     if (event === null) continue;
@@ -165,7 +167,7 @@ function putBack(call: Event): void {
   }
 }
 
-/** Which operations were placed, as a set of bits. */
+/** The set of linearized operations. */
 class Placed {
   readonly #words: Uint32Array;
 

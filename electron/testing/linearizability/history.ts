@@ -1,27 +1,27 @@
-/** What clients asked and heard, and when: the history that a checker judges (Herlihy and Wing, TOPLAS 1990). */
+/** Timed client operations for the linearizability checker (Herlihy and Wing, TOPLAS 1990). */
 
-/** One operation of one client, which has one at a time. Times are of one clock for all. */
+/** Each client runs one operation at a time. All times come from one clock. */
 export type Operation<Input, Output> = Readonly<{
   client: number;
   input: Input;
-  /** Null: nobody knows what came of it; it may take effect at any time after the call, or never. */
+  /** Null if the outcome is unknown: the operation may take effect at any time after the call, or never. */
   output: Output | null;
   called: number;
-  /** Infinity where `output` is null. */
+  /** Infinity if `output` is null. */
   returned: number;
 }>;
 
-/** Takes a history down while it happens. What certainly had no effect is left out of it. */
+/** Records a history, omitting operations that definitely had no effect. */
 export class Recorder<Input, Output> {
   readonly #operations: Operation<Input, Output>[] = [];
   readonly #now: () => number;
 
-  /** @param now of one clock for all clients, never going back */
+  /** @param now a monotonic clock shared by all clients */
   constructor(now: () => number) {
     this.#now = now;
   }
 
-  /** Call it when the operation is sent, and exactly one of the functions it returns when its end is known. */
+  /** Records the start of an operation. Call exactly one of the returned functions when it ends. */
   call(client: number, input: Input): Call<Output> {
     const called = this.#now();
     const keep = (output: Output | null, returned: number) =>
@@ -41,6 +41,6 @@ export class Recorder<Input, Output> {
 export type Call<Output> = Readonly<{
   returns: (output: Output) => void;
   isUnknown: () => void;
-  /** Certainly not carried out. */
+  /** The operation definitely had no effect. */
   failed: () => void;
 }>;

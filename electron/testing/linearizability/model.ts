@@ -1,16 +1,16 @@
-/** What the checker believes of the system: what one operation does where nothing else happens meanwhile. */
+/** The sequential specification that a history is checked against. */
 import type { Operation } from './history.ts';
 
 export type Model<State, Input, Output> = Readonly<{
   initial: State;
   /**
-   * The state after the operation, or null where it cannot have been answered so in this one.
-   * @param output null: any answer may have been given
+   * Returns the next state, or null if `output` is impossible in this state.
+   * @param output null matches any result
    */
   step: (state: State, input: Input, output: Output | null) => Readonly<{ state: State }> | null;
-  /** Equal for equal states, and for no others. */
+  /** Uniquely identifies a state. */
   key: (state: State) => string;
-  /** Of what the operation is: those of different things are judged apart (Herlihy and Wing's locality). */
+  /** The object an operation acts on. Objects are checked separately (Herlihy and Wing's locality). */
   partition: (input: Input) => string;
 }>;
 
@@ -19,10 +19,10 @@ export type Partition<Input, Output> = readonly Operation<Input, Output>[];
 export type RegisterInput = Readonly<
   { name: string } & ({ kind: 'write'; value: string } | { kind: 'read' })
 >;
-/** What was read; of a write, that it was made. */
+/** The value read. For a write, only its presence matters. */
 export type RegisterOutput = Readonly<{ value: string | null }>;
 
-/** Named registers, each holding nothing until it is written. */
+/** Named registers that are initially null. */
 export const REGISTERS: Model<string | null, RegisterInput, RegisterOutput> = {
   initial: null,
   step: (state, input, output) => {

@@ -1,4 +1,4 @@
-/** Clients that want a printer each, or many, and are told what came of it. Made twice, there would be two of its model. */
+/** Requests that create printers. A request applied twice shows up as a duplicate model. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ConsoleLine } from './console-line.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
@@ -13,7 +13,9 @@ const printer = (model: string, note = ''): CommandInput => ({
 });
 const keyOf = (model: string) => `printer ${model}`;
 
-/** Over REST, each time under the same key. Rejects where nobody answers. */
+/**
+ * Creates a printer over REST, with an idempotency key derived from the model. Rejects on a network error.
+ */
 export async function ask(url: string, model: string): Promise<Answer> {
   const response = await fetch(`${url}/api/v2/commands`, {
     method: 'POST',
@@ -24,7 +26,7 @@ export async function ask(url: string, model: string): Promise<Answer> {
   return { status: response.status, retryAfter: response.headers.get('retry-after') };
 }
 
-/** Does what the answers say: comes again when it is told to, until it is done. */
+/** Retries on 503 and 504, honouring Retry-After, until the printer is created. */
 export async function askOn(url: string, model: string, first: Answer): Promise<void> {
   for (let answer = first; answer.status !== 201; answer = await ask(url, model)) {
     if (answer.status !== 503 && answer.status !== 504) throw new Error(`${model}: ${answer.status}`);
@@ -32,7 +34,10 @@ export async function askOn(url: string, model: string, first: Answer): Promise<
   }
 }
 
-/** From a console, so many of them in one change, each with the longest note. Resolves with `code: message`, or `done`. */
+/**
+ * Creates a batch of printers with maximum-length notes over WebSocket. Resolves with `done` or `code:
+ * message`.
+ */
 export async function askOver(line: ConsoleLine, model: string, printers: number): Promise<string> {
   const commands = Array.from({ length: printers }, () => printer(model, 'n'.repeat(500)));
   try {

@@ -1,9 +1,9 @@
-/** One workstation's REST as a client with kept connections sees it, and how exactly a call can fail. */
+/** A keep-alive REST client for one workstation that classifies failures. */
 import { Agent, request } from 'node:http';
 
 /**
- * `unsent`: nobody listens there, so nothing happened. `broken`: the connection ended or stayed silent
- * after the call was on its way, so anything may have happened.
+ * `unsent`: the connection was refused, so nothing happened. `broken`: it closed or timed out after sending,
+ * so the outcome is unknown.
  */
 export type Reply =
   | Readonly<{ kind: 'answered'; status: number; body: unknown }>
@@ -18,14 +18,14 @@ export type Call = Readonly<{
   key?: string;
 }>;
 
-/** Longer than anything that a workstation may take to answer. */
+/** Longer than any valid response time. */
 const SILENCE_MS = 15_000;
 
 export class Client {
   readonly url: string;
   readonly #agent = new Agent({ keepAlive: true });
 
-  /** @param url of the workstation, without a path */
+  /** @param url the workstation's origin */
   constructor(url: string) {
     this.url = url;
   }
@@ -59,7 +59,6 @@ export class Client {
     });
   }
 
-  /** Ends its connections. */
   close(): void {
     this.#agent.destroy();
   }

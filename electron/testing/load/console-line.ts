@@ -1,4 +1,4 @@
-/** A console's connection to a workstation, as a load needs it: many requests at once, nothing subscribed. */
+/** A minimal web UI WebSocket client for load tests: concurrent requests and no subscription. */
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
@@ -12,10 +12,10 @@ const Reply = z.compile(
   }),
 );
 
-/** Answered with an error, or the connection is gone. */
+/** The server returned an error or the connection was lost. */
 export class NotDone extends Error {
-  override readonly name = 'NotDone';
-  /** Whether it was certainly not done; otherwise nobody knows. */
+  override readonly name = 'RequestError';
+  /** True if the request was definitely not applied, false if its outcome is unknown. */
   readonly isCertain: boolean;
 
   constructor(message: string, isCertain: boolean) {
@@ -38,7 +38,7 @@ export class ConsoleLine {
     socket.on('error', () => this.#lost());
   }
 
-  /** @param url where the workstation's console is, `http://HOST:PORT` */
+  /** @param url the workstation's origin, `http://HOST:PORT` */
   static async open(url: string): Promise<ConsoleLine> {
     const origin = new URL(url);
     const socket = new WebSocket(`ws://${origin.host}/console`, {
@@ -52,7 +52,7 @@ export class ConsoleLine {
     return line;
   }
 
-  /** Resolves with the result. Rejects with NotDone. */
+  /** Resolves with the result or rejects with RequestError. */
   ask(request: string, params: unknown): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const id = this.#next++;

@@ -1,40 +1,40 @@
-/** What a load did and saw: every write with its fate, and the reads that contradicted an earlier answer. */
+/** Records a load test: each write with its outcome, and reads that contradicted earlier responses. */
 
 export const LISTS = ['printers', 'filaments', 'jobs'] as const;
 export type ListName = (typeof LISTS)[number];
 
-/** `notApplied`: 503, certainly not. `unknown`: 504 or a broken connection, and no retry could tell. */
+/** `notApplied`: 503. `unknown`: 504 or a broken connection that no retry resolved. */
 export type Fate = 'acknowledged' | 'refused' | 'notApplied' | 'unknown';
 
-/** A record that a write wants to add to a list. */
+/** A record to add to a list. */
 export type Wish = Readonly<{
   id: string;
   list: ListName;
   body: Readonly<Record<string, unknown>>;
-  /** The status that the shop's rules give it. */
+  /** The expected HTTP status. */
   expected: number;
 }>;
 
 export type Write = Wish & Readonly<{ fate: Fate; status: number | null; attempts: number }>;
 
-/** An answer of 500 and above; times in ms of `performance.now()`. */
+/** A 5xx response. Times are from `performance.now()`. */
 export type ServerError = Readonly<{ status: number; begun: number; ended: number; what: string }>;
 
 export class History {
   readonly writes: Write[] = [];
   readonly serverErrors: ServerError[] = [];
-  /** Reads that missed what must have been there, or showed something twice. */
+  /** Reads that missed a known record or contained a duplicate. */
   readonly contradictions: string[] = [];
   acknowledged = 0;
   reads = 0;
-  /** In the order in which they became known: acknowledged, or seen in a list. */
+  /** Ids in the order they were first acknowledged or read. */
   readonly #known: Record<ListName, { order: string[]; ids: Set<string> }> = {
     printers: { order: [], ids: new Set() },
     filaments: { order: [], ids: new Set() },
     jobs: { order: [], ids: new Set() },
   };
 
-  /** A write has come to its end. To be called before anybody can act on its answer. */
+  /** Records a finished write. Call before any client acts on its response. */
   wrote(write: Write): void {
     this.writes.push(write);
     if (write.fate !== 'acknowledged') return;
@@ -46,12 +46,12 @@ export class History {
     this.serverErrors.push(error);
   }
 
-  /** A linearizable read begins: what is known now must be in its answer. */
+  /** Marks the start of a linearizable read, which must return every id known so far. */
   beginRead(list: ListName): number {
     return this.#known[list].order.length;
   }
 
-  /** @param known what `beginRead` gave */
+  /** @param known the result of `beginRead` */
   endRead(list: ListName, known: number, ids: readonly string[], where: string): void {
     this.reads += 1;
     const shown = new Set(ids);

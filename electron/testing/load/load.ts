@@ -1,4 +1,4 @@
-/** Writers and readers over a shop's workstations, until told to end. */
+/** Runs writers and readers against a shop's workstations until stopped. */
 import { Client } from './client.ts';
 import { History, type Wish } from './history.ts';
 import { read } from './reader.ts';
@@ -6,11 +6,11 @@ import { BASE, wish as mixed } from './wishes.ts';
 import { write } from './writer.ts';
 
 export type LoadOptions = Readonly<{
-  /** Where all workstations answer, dead ones too. */
+  /** URLs of all workstations, including stopped ones. */
   urls: readonly string[];
   writers: number;
   readers: number;
-  /** The `n`-th write of a writer; a mixture where left out. */
+  /** Returns a writer's `n`-th write. Defaults to a mixed workload. */
   wish?: (writer: number, n: number) => Wish;
   /** Uniform in [0, 1). */
   random?: () => number;
@@ -18,13 +18,19 @@ export type LoadOptions = Readonly<{
 
 export type Load = Readonly<{
   history: History;
-  /** Resolves with the moment (`performance.now()`) at which a write begun after `moment` was first acknowledged. */
+  /**
+   * Resolves with the time (`performance.now()`) of the first acknowledgement of a write started after
+   * `moment`.
+   */
   acknowledgedAfter(moment: number): Promise<number>;
-  /** Resolves once so many writes more have been acknowledged. */
+  /** Resolves once `count` more writes are acknowledged. */
   acknowledge(count: number): Promise<void>;
-  /** Calls back for every acknowledged attempt, with `performance.now()` at its begin and end; gives the way to stop it. */
+  /**
+   * Calls `listener` with the start and end time of each acknowledged attempt. Returns an unsubscribe
+   * function.
+   */
   watch(listener: Acknowledged): () => void;
-  /** Lets every write come to its end, for at most 20 s, and resolves then. */
+  /** Stops the load and waits up to 20 s for pending writes. */
   end(): Promise<History>;
 }>;
 
@@ -32,7 +38,7 @@ export type Acknowledged = (begun: number, ended: number) => void;
 
 const PATIENCE_MS = 20_000;
 
-/** Adds what the mixture refers to, then starts all clients. */
+/** Creates the records that the workload refers to, then starts all clients. */
 export async function startLoad(options: LoadOptions): Promise<Load> {
   const { urls, writers, readers, wish = mixed, random = Math.random } = options;
   const clients = urls.map((url) => new Client(url));

@@ -1,4 +1,4 @@
-/** One client that reads lists linearizably, over all workstations, and compares them with what is known. */
+/** A client that does linearizable list reads on random workstations and checks them against the history. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client } from './client.ts';
 import { type History, LISTS } from './history.ts';
@@ -11,7 +11,7 @@ export type ReaderOptions = Readonly<{
   random: () => number;
 }>;
 
-/** A person's pace, not a machine's: a list grows to megabytes under load. */
+/** Reads are paced because lists grow to megabytes under load. */
 const PAUSE_MS = 50;
 
 export async function read({ clients, history, ending, random }: ReaderOptions): Promise<void> {

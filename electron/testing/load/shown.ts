@@ -1,14 +1,14 @@
-/** What each workstation of a shop shows, read linearizably from every one of them. */
+/** Reads the lists of every workstation linearizably. */
 import type { ShopProcesses } from '../shop-processes.ts';
 import { until } from '../until.ts';
 import { Client } from './client.ts';
 import { LISTS, type ListName } from './history.ts';
 import type { Shown } from './verdict.ts';
 
-/** How long all may need to find their leader again on a machine that has much else to do, in ms. */
+/** Allows for an election on a busy machine. */
 const PATIENCE_MS = 30_000;
 
-/** Asks again where the answer is 503. Rejects where one of them does not answer with lists in the end. */
+/** Retries on 503. Rejects if a workstation never returns its lists. */
 export async function shownBy(shop: ShopProcesses): Promise<Shown[]> {
   return Promise.all(
     shop.numbers.map(async (number) => {

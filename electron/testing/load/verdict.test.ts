@@ -23,8 +23,8 @@ function historyOf(...writes: Write[]): History {
   return history;
 }
 
-describe('the verdict', () => {
-  it('finds nothing where what was acknowledged is there and what was not is not', () => {
+describe("findViolations", () => {
+  it("accepts a state with all acknowledged writes and no rejected ones", () => {
     const history = historyOf(
       written('a', 'acknowledged', 201),
       written('b', 'notApplied', 503),
@@ -36,26 +36,26 @@ describe('the verdict', () => {
 
   it.each([
     ['a lost write', [shows('1')]],
-    ['a doubled write', [shows('1', row('a'), row('a'))]],
-    ['another text', [shows('1', row('a', 'Anycubic'))]],
-    ['a record of nobody', [shows('1', row('a'), row('z'))]],
+    ['a duplicate write', [shows('1', row('a'), row('a'))]],
+    ['a wrong field value', [shows('1', row('a', 'Anycubic'))]],
+    ['a record that was never written', [shows('1', row('a'), row('z'))]],
     ['nodes that differ', [shows('1', row('a')), shows('2')]],
     ['no node at all', []],
   ])('finds %s', (_, shown) => {
     expect(verdict(historyOf(written('a', 'acknowledged', 201)), shown, [])).not.toEqual([]);
   });
 
-  it.each(['refused', 'notApplied'] as const)('finds a %s write that was made', (fate) => {
+  it.each(['refused', 'notApplied'] as const)("finds a %s write that was applied", (fate) => {
     const history = historyOf({ ...written('a', fate, 400), expected: 400 });
     expect(verdict(history, [shows('1')], [])).toEqual([]);
     expect(verdict(history, [shows('1', row('a'))], [])).toHaveLength(1);
   });
 
-  it('finds a refusal of what the rules allow: a retry that was taken for another write', () => {
+  it("finds a valid write that was refused, such as a retry mistaken for a duplicate", () => {
     expect(verdict(historyOf(written('a', 'refused', 400)), [shows('1')], [])).toHaveLength(1);
   });
 
-  it('allows 503 and 504 while something is broken on purpose, and nothing else ever', () => {
+  it("allows only 503 and 504, and only during an injected fault", () => {
     const failing = (status: number) => {
       const history = historyOf();
       history.failed({ status, begun: 100, ended: 200, what: 'x' });
@@ -69,7 +69,7 @@ describe('the verdict', () => {
 });
 
 describe('a read', () => {
-  it('must show what was acknowledged before it began', () => {
+  it("must include writes acknowledged before it started", () => {
     const history = historyOf(written('a', 'acknowledged', 201));
     const known = history.beginRead('printers');
     history.wrote(written('b', 'acknowledged', 201));
@@ -79,14 +79,14 @@ describe('a read', () => {
     expect(history.contradictions).toHaveLength(1);
   });
 
-  it('must show what an earlier read showed', () => {
+  it("must include records returned by an earlier read", () => {
     const history = historyOf();
     history.endRead('printers', history.beginRead('printers'), ['a'], '1');
     history.endRead('printers', history.beginRead('printers'), [], '2');
     expect(history.contradictions).toHaveLength(1);
   });
 
-  it('must show nothing twice', () => {
+  it("must not contain duplicates", () => {
     const history = historyOf();
     history.endRead('printers', 0, ['a', 'a'], '1');
     expect(history.contradictions).toHaveLength(1);

@@ -1,15 +1,15 @@
-/** Compares what a load was told with what the workstations show in the end. Pure. */
+/** Checks a load test's history against the workstations' final state. Pure. */
 import { type History, LISTS, type ListName, type Write } from './history.ts';
 
-/** What one workstation shows, read linearizably when all was over. */
+/** One workstation's lists, read linearizably after the load. */
 export type Shown = Readonly<{ node: string; lists: Readonly<Record<ListName, readonly unknown[]>> }>;
 
-/** When something was broken on purpose, in ms of `performance.now()`: only then is 503 or 504 an answer. */
+/** The period of an injected fault (`performance.now()`), during which 503 and 504 are allowed. */
 export type Disturbance = Readonly<{ from: number; to: number }>;
 
 type Row = Readonly<Record<string, unknown>>;
 
-/** Everything that is wrong, in words; empty where all is well. */
+/** Returns a description of each violation. */
 export function verdict(
   history: History,
   shown: readonly Shown[],
@@ -57,11 +57,11 @@ function wrongRows(history: History, list: ListName, rows: readonly unknown[]): 
       wrong.push(`${what} is shown as ${JSON.stringify(row)}, not as ${JSON.stringify(write.body)}`);
     }
   }
-  for (const id of byId.keys()) wrong.push(`${id} is among ${list}, and nobody asked for it`);
+  for (const id of byId.keys()) wrong.push(`${id} is among ${list}, but was never written`);
   return wrong;
 }
 
-/** The original contract names two fields differently in what is sent and what is shown. */
+/** `/api/v1` names these two fields differently in requests and responses. */
 const SHOWN_AS: Readonly<Record<string, string>> = {
   total_weight_in_grams: 'total_weight',
   remaining_weight_in_grams: 'remaining_weight',

@@ -1,7 +1,7 @@
-/** What the load asks for: printers, spools, jobs, and now and then a job that the rules refuse. */
+/** The mixed workload: printers, spools, jobs, and an occasional job that is refused. */
 import type { Wish } from './history.ts';
 
-/** What the jobs refer to; added before the load begins. */
+/** Records that the jobs refer to, created before the load starts. */
 export const BASE: readonly Wish[] = [
   {
     id: 'base-printer',
@@ -23,7 +23,7 @@ export const BASE: readonly Wish[] = [
   },
 ];
 
-/** The `n`-th wish of a writer. */
+/** A writer's `n`-th write. */
 export function wish(writer: number, n: number): Wish {
   const id = `w${writer}-${n}`;
   switch ((writer + n) % 8) {
@@ -49,7 +49,7 @@ export function wish(writer: number, n: number): Wish {
   }
 }
 
-/** A wish for a printer, the smallest of them. */
+/** Creates a printer, the smallest write. */
 export function printer(id: string): Wish {
   return { id, list: 'printers', body: { id, company: 'Bambu Lab', model: 'X1 Carbon' }, expected: 201 };
 }

@@ -1,31 +1,30 @@
-/** One client that writes in a closed loop, over all workstations, and finds out what became of each write. */
+/** A client that writes to random workstations in a closed loop and determines each write's outcome. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client, Reply } from './client.ts';
 import type { Fate, History, Wish, Write } from './history.ts';
 
 export type WriterOptions = Readonly<{
-  /** All workstations, dead ones too: a client does not know which is. */
+  /** Includes stopped workstations, which a real client could not tell apart. */
   clients: readonly Client[];
   history: History;
-  /** The `n`-th thing to write, from 0 on. */
+  /** Returns the `n`-th write, counting from 0. */
   wish: (n: number) => Wish;
-  /** True once no new write is to begin. */
+  /** Returns true once no new write should start. */
   ending: () => boolean;
-  /** After the end: how long, in ms, to go on asking what became of the last write. */
+  /** How long in ms to keep retrying the last write after stopping. */
   patience: number;
   random: () => number;
-  /** Told of every acknowledged attempt: when it was begun and ended. */
+  /** Called with the start and end time of each acknowledged attempt. */
   acknowledged: (begun: number, ended: number) => void;
 }>;
 
-/** Between attempts that brought nothing. */
 const AGAIN_MS = 20;
 
 export async function write(options: WriterOptions): Promise<void> {
   for (let n = 0; !options.ending(); n++) options.history.wrote(await grant(options, options.wish(n)));
 }
 
-/** One write, repeated with the same Idempotency-Key for as long as its outcome is unknown. */
+/** Retries a write with the same Idempotency-Key while its outcome is unknown. */
 async function grant(options: WriterOptions, wish: Wish): Promise<Write> {
   const { clients, ending, patience } = options;
   let inDoubt = false;
@@ -70,7 +69,7 @@ function fateOf(reply: Reply): Fate {
 
 export function pick<T>(items: readonly T[], random: () => number): T {
   const item = items[Math.floor(random() * items.length)];
-  if (item === undefined) throw new Error('There is nothing to pick from.');
+  if (item === undefined) throw new Error('Cannot pick from an empty list.');
   return item;
 }
 

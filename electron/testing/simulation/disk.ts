@@ -1,6 +1,6 @@
 /**
- * A workstation's disk, simulated: the store's own rules (`storage/replay.ts`) over writes that take their time, hang,
- * fail, run out of room, are torn by a crash, or can no longer be read.
+ * A simulated disk that uses the real storage replay logic. Writes can be slow, hang, fail, run out of space,
+ * be cut short by a crash or become unreadable.
  */
 import type { Random } from '../../raft/testing/random.ts';
 import type { HardState, Index, Restored, SnapshotMeta, Term } from '../../raft/types.ts';
@@ -16,19 +16,19 @@ type Job = Readonly<{ takes: () => void; done: (cause?: Error) => void; syncs: b
 const CHUNK_BYTES = 2_000;
 const NOTHING: HardState = { term: 0, vote: null, commit: 0 };
 
-/** What is on the platters; outlives every opening. */
+/** The durable state, which survives restarts. */
 export class SimDisk {
   writes: readonly Write[] = [];
   snapshot: Snapshot | null = null;
   damaged = false;
-  /** It takes writes and finishes none. */
+  /** If true, writes are accepted but never complete. */
   hangs = false;
   isFull = false;
-  /** The next write fails, and whoever asked for it is told so. */
+  /** If true, the next write fails with an error. */
   fails = false;
-  /** ms that a write takes at most. */
+  /** Maximum write latency in ms. */
   latency = 3;
-  /** ms on top of that for each write that is synced: all but the pieces of a snapshot before its last. */
+  /** Extra ms per synced write. Only non-final snapshot chunks are unsynced. */
   syncMs = 0;
   readonly #timeline: Timeline;
   readonly #random: Random;
@@ -39,7 +39,7 @@ export class SimDisk {
     this.#random = random;
   }
 
-  /** What is there, as the store reads it. */
+  /** Recovers the contents as real storage would. */
   read(): Restored & Readonly<{ superseded: boolean }> {
     const log: Replayed = { base: null, entries: [] };
     for (const write of this.writes) if (!replay(log, write)) throw new Error('the disk holds a gap');
@@ -52,7 +52,7 @@ export class SimDisk {
     return { hardState: { ...stated, commit }, snapshot, entries, damaged: this.damaged, superseded };
   }
 
-  /** Whether the entry, or a snapshot that covers it, would be found after a crash now. */
+  /** Whether the entry, or a snapshot covering it, would survive a crash now. */
   holds(index: Index, term: Term): boolean {
     const { snapshot, entries } = this.read();
     if (index <= (snapshot?.index ?? 0)) return true;
@@ -64,7 +64,7 @@ export class SimDisk {
     return this.#opened;
   }
 
-  /** Power fails: of what is under way the disk has taken some already, in order; nobody hears of it any more. */
+  /** Simulates power loss: a random prefix of pending writes persists, and none is acknowledged. */
   crash(): void {
     this.#opened?.crash(this.#random);
     this.#opened = null;
@@ -72,7 +72,7 @@ export class SimDisk {
     this.fails = false;
   }
 
-  /** The newest `lost` writes can no longer be read, but for the term and vote in the last of them. */
+  /** Makes the newest `lost` writes unreadable but keeps the latest term and vote. */
   damage(lost: number): void {
     const { hardState } = this.read();
     this.writes = this.writes.slice(0, Math.max(0, this.writes.length - lost));
@@ -91,7 +91,7 @@ export class SimDisk {
     this.damaged = true;
   }
 
-  /** Whatever hung goes on. */
+  /** Clears injected faults and resumes hung writes. */
   mend(): void {
     this.hangs = false;
     this.isFull = false;
@@ -100,13 +100,13 @@ export class SimDisk {
   }
 }
 
-/** One opening of it: the storage that a replica gets. */
+/** The storage that one boot of a replica uses. */
 export class SimStorage implements Storage {
   readonly opened: Opened;
   readonly #disk: SimDisk;
   readonly #timeline: Timeline;
   readonly #random: Random;
-  /** The log's writes and the snapshots' go their own ways, each in order. */
+  /** Log and snapshot writes use independent FIFO queues. */
   readonly #lanes: Readonly<Record<'log' | 'snapshots', Job[]>> = { log: [], snapshots: [] };
   #lastIndex: Index;
   #lastWrite: number;
@@ -131,7 +131,7 @@ export class SimStorage implements Storage {
     const reset = startsAfresh(firstIndex, log, this.#disk.snapshot?.meta ?? null);
     if (firstIndex > this.#lastIndex + 1 && !reset)
       return Promise.reject(
-        new StorageError(`The log ends at ${this.#lastIndex}: nothing can follow at ${firstIndex}.`),
+        new StorageError(`The log ends at ${this.#lastIndex}: cannot append at ${firstIndex}.`),
       );
     this.#lastIndex = firstIndex - 1 + entries.length;
     if (reset) this.#superseded = false;
@@ -178,7 +178,7 @@ export class SimStorage implements Storage {
     return result as 'stored' | 'installed' | 'rejected';
   }
 
-  /** Whole writes from the oldest on, as whole segments are dropped. */
+  /** Drops only whole writes, oldest first, as real storage drops whole segments. */
   dropThrough(index: Index): Promise<void> {
     return this.#write('snapshots', () => {
       const until = Math.min(index, this.#disk.snapshot?.meta.index ?? 0);
@@ -209,13 +209,13 @@ export class SimStorage implements Storage {
       for (let left = random.int(lane.length + 1); left > 0; left--) lane.shift()?.takes();
   }
 
-  /** What hung is finished in its turn. */
+  /** Resumes hung writes in order. */
   goOn(): void {
     for (const lane of ['log', 'snapshots'] as const)
       if (this.#lanes[lane].length > 0) this.#finishLater(lane);
   }
 
-  /** Never settles after a crash: whoever waits is gone. */
+  /** Never settles after a crash, because the caller is gone. */
   #write(lane: 'log' | 'snapshots', takes: () => void, { syncs } = { syncs: true }): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (cause?: Error) => (cause === undefined ? resolve() : reject(cause));

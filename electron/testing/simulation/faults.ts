@@ -1,4 +1,4 @@
-/** What happens to the simulated shop, one thing at a time, and how often: drawn by the seed. */
+/** The simulation's faults and their seeded weights. */
 import type { Random } from '../../raft/testing/random.ts';
 import type { SimNetwork } from './network.ts';
 import type { SimWorkstation } from './workstation.ts';
@@ -29,7 +29,9 @@ export type Weights = Readonly<Record<Fault, number>>;
 
 export type World = Readonly<{ shop: readonly SimWorkstation[]; network: SimNetwork; random: Random }>;
 
-/** Swarm testing (Groce et al., ISSTA 2012): each run leaves some faults out, so that they do not hide each other. */
+/**
+ * Swarm testing (Groce et al., ISSTA 2012): each run omits some faults so that they do not mask each other.
+ */
 export function drawWeights(random: Random): Weights {
   const maybe = (weight: number) => (random.chance(0.5) ? weight : 0);
   return {
@@ -56,10 +58,10 @@ export function drawWeights(random: Random): Weights {
   };
 }
 
-/** Does it. @returns what exactly was done; null: it fits nowhere now */
+/** @returns a description of the target, or null if the fault does not apply now */
 export function befall({ shop, network, random }: World, fault: Fault): string | null {
   const leader = shop.find(({ view }) => view?.role === 'leader');
-  // Of one that leads, mostly: there it does harm.
+  // Favour the leader, where faults do the most harm.
   const victim = leader !== undefined && random.chance(0.4) ? leader : random.pick(shop);
   const other = random.pick(shop);
   const { id } = victim;
@@ -123,7 +125,7 @@ export function befall({ shop, network, random }: World, fault: Fault): string |
       victim.disk.fails = true;
       return id;
     case 'damage': {
-      // Two that have forgotten at once may well have lost what was committed; so may a lone voter.
+      // Damage to two disks at once, or to a single voter's, can legitimately lose committed entries.
       const voters = leader?.view?.configuration;
       const spares = voters !== undefined && voters.outgoing.length === 0 && voters.voters.length >= 3;
       const settled = leader?.view?.configurationCommitted === true;

@@ -1,10 +1,9 @@
-/** How a simulated shop begins. */
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import type { Configuration, Entry, NodeId } from '../../raft/types.ts';
 import type { Founding } from '../../replica/envelope.ts';
 import { SimWorkstation, type Surroundings } from './workstation.ts';
 
-/** Its workstations, the voters first: off, each with the shop's first entry on its disk. */
+/** Creates stopped workstations, voters first, each with the bootstrap entry on disk. */
 export function found(configuration: Configuration, around: Surroundings): SimWorkstation[] {
   const ids = [...configuration.voters, ...configuration.learners];
   const entries = [firstEntry(ids, configuration)];

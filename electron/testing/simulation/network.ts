@@ -1,6 +1,6 @@
 /**
- * A LAN, simulated: messages are encoded and checked as on a socket, and may be lost, doubled, late, out of order, or
- * get through in one direction only. A connection that is cut on both sides is noticed after a while.
+ * A simulated LAN. Messages are encoded and validated as on a socket, and can be lost, duplicated, delayed,
+ * reordered or blocked in one direction. A two-way cut closes the connection after a delay.
  */
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../../links/frames.ts';
 import type { Hello, LinkEvents, Links } from '../../links/types.ts';
@@ -9,26 +9,26 @@ import type { NodeId } from '../../raft/types.ts';
 import { parseWire, type WireMessage } from '../../replica/wire.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Somebody's end of the LAN, of one boot. */
+/** The network endpoint of one boot of a node. */
 export type End = {
   readonly hello: Hello;
   readonly events: LinkEvents<WireMessage>;
   readonly connected: Set<NodeId>;
-  /** Calls it once the computer is awake. */
+  /** Runs `work` once the node is awake. */
   readonly whenAwake: (work: () => void) => void;
 };
 
 const NOTICED_MS = { from: 100, to: 800 };
-/** Longer than a write waits before it is sent again. */
+/** Longer than the resend timeout of a write. */
 const LATE_MS = 3_000;
 const MET_MS = { from: 5, to: 100 };
 
 export class SimNetwork {
   loss = 0;
   duplication = 0;
-  /** ms that a message is under way at most; each for itself, so they overtake each other. */
+  /** Maximum latency in ms. Drawn per message, so messages are reordered. */
   delay = 2;
-  /** How often a message is late by seconds. */
+  /** Probability that a message is delayed by seconds. */
   stragglers = 0;
   delivered = 0;
   lost = 0;
@@ -70,13 +70,13 @@ export class SimNetwork {
     };
   }
 
-  /** That boot is gone; the others notice at once, as when a process ends. */
+  /** Removes a node. Peers notice immediately, as when a process exits. */
   unplug(id: NodeId): void {
     for (const other of this.#ends.get(id)?.connected ?? []) this.#hangUp(id, other);
     this.#ends.delete(id);
   }
 
-  /** Nothing gets through in that direction. */
+  /** Blocks traffic in one direction. */
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(`${from}>${to}`);
     this.#timeline.after(this.#random.between(NOTICED_MS.from, NOTICED_MS.to), () => {
@@ -95,7 +95,7 @@ export class SimNetwork {
     for (const a of ids) for (const b of ids) if (a < b) this.#meetLater(a, b);
   }
 
-  /** Closes the connection; both find each other again. */
+  /** Closes the connection. The nodes reconnect later. */
   disconnect(a: NodeId, b: NodeId): void {
     this.#hangUp(a, b);
     this.#meetLater(a, b);
@@ -136,7 +136,7 @@ export class SimNetwork {
       return;
     }
     const frame = encodeFrame(message);
-    // Links never double a message (`links/types.ts`), and forwarded writes rely on it; Raft's would bear it.
+    // The real transport never duplicates, which forwarded writes rely on. Only Raft messages tolerate it.
     const copies = message.type === 'raft' && this.#random.chance(this.duplication) ? 2 : 1;
     this.doubled += copies - 1;
     for (let copy = 0; copy < copies; copy++)
@@ -146,7 +146,7 @@ export class SimNetwork {
           const end = this.#ends.get(to);
           if (end === undefined || this.#ends.get(id) !== from || this.#isCut(id, to)) return;
           end.whenAwake(() => {
-            // Down has been told of it: what comes from before that is over.
+            // Deliver nothing after the connection has been reported down.
             if (this.#ends.get(to) !== end || !end.connected.has(id)) return;
             const decoded = decodeBody(frame.subarray(HEADER_BYTES));
             const received = decoded.ok ? parseWire(decoded.value) : null;

@@ -1,6 +1,6 @@
 /**
- * The people of the simulated shop: a few at each workstation, who change and read registers (a printer's model),
- * add things that must be there once, book prints, and try again under the same key, elsewhere, where they got no answer.
+ * Simulated clients, a few per workstation. They read and write registers (printer models), create records
+ * that must exist only once, run jobs, and retry failed requests elsewhere with the same idempotency key.
  */
 import type { Random } from '../../raft/testing/random.ts';
 import { CommandSchema, type Command } from '../../../shared/domain/commands.ts';
@@ -12,7 +12,7 @@ import { Gone, type SimWorkstation } from './workstation.ts';
 
 export const REGISTERS = ['R-1', 'R-2', 'R-3'] as const;
 const SPOOL = 'S-1';
-/** The model of a register that nobody has written yet. */
+/** The initial model of a register. */
 const UNWRITTEN = 'none';
 
 export type Counts = { writes: number; reads: number; refused: number; unknown: number; retried: number };
@@ -20,9 +20,9 @@ export type Counts = { writes: number; reads: number; refused: number; unknown: 
 export class People {
   readonly recorder: Recorder<RegisterInput, RegisterOutput>;
   readonly counts: Counts = { writes: 0, reads: 0, refused: 0, unknown: 0, retried: 0 };
-  /** The models of printers that were added, and what is known of it: there once, not there, or one of both. */
+  /** Whether each submitted printer model must exist once, must not exist, or may do either. */
   readonly added = new Map<string, 'once' | 'never' | 'perhaps'>();
-  /** How many are in the middle of something. */
+  /** Number of clients with an operation in flight. */
   waiting = 0;
   readonly #timeline: Timeline;
   readonly #random: Random;
@@ -37,7 +37,7 @@ export class People {
     this.recorder = new Recorder(() => timeline.now);
   }
 
-  /** Sets up what they work with; resolves when that is there. */
+  /** Creates the records that the clients use. */
   async begin(at: SimWorkstation): Promise<void> {
     const first: Command[] = [
       ...REGISTERS.map((id) =>
@@ -58,7 +58,7 @@ export class People {
     void this.#work(client, workstation);
   }
 
-  /** Nobody begins anything any more. */
+  /** Stops clients from starting new operations. */
   goHome(): void {
     this.#isEvening = true;
   }
@@ -111,7 +111,7 @@ export class People {
     try {
       const { replica } = workstation;
       await workstation.barrier();
-      if (replica === null || workstation.replica !== replica) throw new Gone('it went off meanwhile');
+      if (replica === null || workstation.replica !== replica) throw new Gone('the workstation stopped during the read');
       const model = replica.shop.printers.get(name)?.model ?? null;
       this.counts.reads += 1;
       call.returns({ value: model === UNWRITTEN ? null : model });
@@ -120,7 +120,7 @@ export class People {
     }
   }
 
-  /** With a key it is asked for until there is an answer, on whichever workstation. */
+  /** Creates a printer. If it uses an idempotency key, retries on random workstations until it succeeds. */
   async #add(workstation: SimWorkstation): Promise<void> {
     const model = `once-${++this.#next}`;
     const command = CommandSchema.parse({ type: 'printer.create', maker: 'M', model });

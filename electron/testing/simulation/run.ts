@@ -1,6 +1,7 @@
 /**
- * A run of one seed of the whole shop: real replicas, sessions, records and policy, under faults drawn at random, then
- * healed. First safety, then liveness. Everything follows from the seed, so a run that failed can be had again.
+ * One seeded simulation of a whole shop with real replicas, sessions, records and voter policy. Checks safety
+ * under random faults, then liveness after healing. The seed determines everything, so failures are
+ * reproducible.
  */
 import { defaultRules, type PolicyRules } from '../../membership/policy/types.ts';
 import { Random } from '../../raft/testing/random.ts';
@@ -28,11 +29,11 @@ export type ShopRunResult = Readonly<{
   messages: number;
 }>;
 
-/** Between one fault that may happen and the next. */
+/** Interval between possible faults. */
 const STEP_MS = 200;
-/** In a healed shop: until everybody is up to date, the policy has done what it does, and nobody waits. */
+/** Time limit for each recovery condition after healing. */
 const HEALED_MS = 30_000;
-/** As in the app, but that a silent voter is replaced ten times as soon. */
+/** Production rules, but an unresponsive voter is replaced ten times sooner. */
 const RULES: PolicyRules = {
   ...defaultRules,
   grace: 1_000,
@@ -42,11 +43,11 @@ const RULES: PolicyRules = {
   lag: 16,
 };
 const CLIENTS = 2;
-/** One shop in so many has disks that may be slower than an election timeout, and stay so when it is healed. */
+/** Every nth seed has disks that may be slower than an election timeout, even after healing. */
 const SLOW_EVERY = 5;
 const SLOW_SYNCS_MS = [0, 0, 300, 700, 1_800];
 
-/** @throws Violation (or what a replica failed with) at the first thing that is wrong */
+/** @throws Violation, or a replica's error, at the first failure */
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
   const run = new Run(seed, options);
   return run.timeline.asTheClock(() => run.run());
@@ -112,7 +113,7 @@ class Run {
     this.#network.delay = random.pick([0, 2, 20, 150]);
     this.#network.stragglers = random.pick([0, 0, 0.01, 0.05]);
     for (let step = 0; step < steps; step++) {
-      // Each has a chance of its own, so that one can be left out and the others stay what they were.
+      // Each step has its own generator, so omitting one fault does not change the others.
       const chance = new Random(Math.imul(this.#seed, 1_000_003) + step);
       const fault = chance.weighted(weights);
       if (without?.has(step) !== true) this.#befall(fault, chance, trace);
@@ -159,34 +160,35 @@ class Run {
     this.#network.mend();
     for (const workstation of this.#shop) {
       workstation.disk.mend();
-      // Safety needs no clocks, but liveness does (Raft §5.6): no timeout bears one that goes four times as fast as its leader's.
+      // Liveness, unlike safety, depends on timing (Raft §5.6): no timeout tolerates a clock four times as
+      // fast as the leader's.
       workstation.goesAt(Math.min(Math.max(workstation.rate, 0.9), 1.1));
       workstation.wake();
       workstation.start();
     }
-    await this.#until('everybody is on', () => {
+    await this.#until('all workstations are running', () => {
       for (const workstation of this.#shop) workstation.start();
       return this.#shop.every(({ stays }) => stays);
     });
     await this.#until('a leader', () => this.#shop.some(leads));
     this.#people.goHome();
-    await this.#until('everybody is answered', () => this.#people.waiting === 0);
+    await this.#until('all requests have completed', () => this.#people.waiting === 0);
     const wanted = Math.min(3, this.#shop.length < 3 ? 1 : 3);
     const votes = () =>
       this.#shop.find(({ view }) => view?.role === 'leader')?.view?.configuration.voters.length ?? 0;
-    await this.#until('as many vote as the policy wants', () => votes() >= wanted, 2 * HEALED_MS);
+    await this.#until('the target voter count is reached', () => votes() >= wanted, 2 * HEALED_MS);
     const applied = () => new Set(this.#shop.map(({ replica }) => replica?.appliedIndex));
     const last = () => Math.max(...this.#shop.map(({ view }) => view?.lastIndex ?? 0));
     const equal = () => applied().size === 1 && applied().has(last());
     await this.#until('equal logs, all of them applied', equal);
-    await this.#until('nobody has anything to get back', () => this.#shop.every(({ disk }) => !disk.damaged));
-    // That takes a hand-over, which on slow disks lasts longer than a read waits.
-    await this.#until('a leader that stays', () => hasLastingLeader(this.#shop));
-    for (const workstation of this.#shop) await this.#until('a read on everybody', workstation.barrier());
+    await this.#until('all damaged logs are repaired', () => this.#shop.every(({ disk }) => !disk.damaged));
+    // Repair needs a leadership transfer, which outlasts the read timeout on slow disks.
+    await this.#until('a stable leader', () => hasLastingLeader(this.#shop));
+    for (const workstation of this.#shop) await this.#until('a read on every workstation', workstation.barrier());
     await this.#until('equal logs again', equal);
   }
 
-  /** What is in the records has to be what people were told. */
+  /** Checks the final state against the results that clients received. */
   #judge(): void {
     const digests = this.#shop.map(({ replica }) => replica?.status().digest);
     must(new Set(digests).size === 1, () => `in the end the workstations hold different records`);
@@ -222,7 +224,10 @@ class Run {
 
 const leads = ({ view }: SimWorkstation): boolean => view?.role === 'leader' && view.committedInTerm;
 
-/** Everybody follows one that is not handing over, and knows of no damage for which it would. */
+/**
+ * Whether all nodes follow a leader that is not transferring leadership and knows of no damage that would
+ * make it.
+ */
 function hasLastingLeader(shop: readonly SimWorkstation[]): boolean {
   const leader = shop.find(leads);
   if (leader?.view?.transferringTo !== null) return false;

@@ -1,6 +1,6 @@
 /**
- * Whole shops under faults, on simulated time. More of them: `npm run sim -- --level shop --seeds 1000`; one again:
- * `npm run sim -- --level shop --seed 17`.
+ * Simulates whole shops under faults. Run more seeds with `npm run sim -- --level shop --seeds 1000`, or
+ * reproduce one with `npm run sim -- --level shop --seed 17`.
  */
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../../shared/testing/depth.ts';
@@ -10,19 +10,19 @@ import { Timeline } from './timeline.ts';
 const SEEDS = isFullDepth ? 24 : 5;
 const STEPS = 200;
 
-describe('a shop of real replicas under crashes, power cuts, sleep, freezing, loss, partitions, disks that hang, fail, fill up and forget, and clocks that are wrong', () => {
-  it('answers as one, loses nothing, does nothing twice, and is well again once healed', async () => {
+describe("a shop of real replicas under process, power, network, disk and clock faults", () => {
+  it("stays linearizable, applies acknowledged writes exactly once and recovers after healing", async () => {
     const results: ShopRunResult[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
       results.push(
         await runShop(seed, { steps: STEPS }).catch((cause: unknown) => {
-          throw new Error(`again: npm run sim -- --level shop --seed ${seed}`, { cause });
+          throw new Error(`reproduce with: npm run sim -- --level shop --seed ${seed}`, { cause });
         }),
       );
     }
     const sum = (of: (result: ShopRunResult) => number) =>
       results.reduce((all, result) => all + of(result), 0);
-    // Enough was done meanwhile to mean something.
+    // Guards against passing with too little activity.
     expect(sum(({ counts }) => counts.writes)).toBeGreaterThan(100 * SEEDS);
     expect(sum(({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
     expect(sum(({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
@@ -30,7 +30,7 @@ describe('a shop of real replicas under crashes, power cuts, sleep, freezing, lo
     expect(faults.size).toBeGreaterThanOrEqual(isFullDepth ? 21 : 10);
   });
 
-  it('is the same every time for the same seed', async () => {
+  it("is deterministic for a seed", async () => {
     const trace = async () => {
       const lines: string[] = [];
       const { counts, committed, messages } = await runShop(3, {
@@ -43,8 +43,8 @@ describe('a shop of real replicas under crashes, power cuts, sleep, freezing, lo
   });
 });
 
-describe('the timeline', () => {
-  it('brings about what is due in order of time, and of asking at the same time', async () => {
+describe("Timeline", () => {
+  it("runs events in time order and breaks ties by scheduling order", async () => {
     const timeline = new Timeline();
     const seen: string[] = [];
     const at = (ms: number, name: string) => timeline.after(ms, () => seen.push(`${timeline.now} ${name}`));

@@ -1,6 +1,6 @@
 /**
- * Slow disks cost what a majority's take and no more. With the app's own timeouts and policy, on simulated time, so that no
- * machine changes the figures.
+ * Write latency depends only on the fastest majority of disks. Uses production timeouts and policy on
+ * simulated time, so results do not depend on the machine.
  */
 import { describe, expect, it } from 'vitest';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
@@ -13,14 +13,17 @@ import type { SimWorkstation } from './workstation.ts';
 
 const THREE = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
 const CHANGE = CommandSchema.parse({ type: 'printer.create', maker: 'M', model: 'One' });
-/** A sync takes up to this share longer, so that disks overtake each other. */
+/** A sync takes up to this fraction longer, so disks finish in varying order. */
 const JITTER = 0.2;
-/** Network, ticks and the disks that are well. */
+/** Allowance for the network, ticks and healthy disks. */
 const OVERHEAD_MS = 60;
 
 const leads = ({ view }: SimWorkstation) => view?.role === 'leader';
 
-/** A minute with one person at each of three workstations. @param syncsMs of their disks, the leader's first */
+/**
+ * Simulates a minute with one client on each of three workstations.
+ * @param syncsMs sync time of each disk, the leader's first
+ */
 async function minuteWith(syncsMs: readonly number[]) {
   const [timeline, random] = [new Timeline(), new Random(1)];
   const failures: unknown[] = [];
@@ -51,11 +54,11 @@ async function minuteWith(syncsMs: readonly number[]) {
   return { elections: term() - firstTerm, failures, waitsMs };
 }
 
-describe.each([50, 700, 2_000])('where a sync takes %i ms', (slow) => {
+describe.each([50, 700, 2_000])("with %i ms syncs", (slow) => {
   it.each([
     ['the leader', [slow, 0, 0]],
     ['a follower', [0, slow, 0]],
-  ])('on %s alone, nobody waits for it but at a slow follower', async (_, syncsMs) => {
+  ])("on %s only, just the clients of a slow follower wait", async (_, syncsMs) => {
     const minute = await minuteWith(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
     const others = minute.waitsMs.filter((_, n) => n === 0 || syncsMs[n] === 0).flat();
@@ -67,7 +70,7 @@ describe.each([50, 700, 2_000])('where a sync takes %i ms', (slow) => {
     ['the leader and a follower', [slow, slow, 0]],
     ['both followers', [0, slow, slow]],
     ['all three', [slow, slow, slow]],
-  ])('on %s, a change waits for the write under way and for its own', async (_, syncsMs) => {
+  ])("on %s, a command waits for at most the write in flight and its own", async (_, syncsMs) => {
     const minute = await minuteWith(syncsMs);
     expect(minute).toMatchObject({ elections: 0, failures: [] });
     for (const { length } of minute.waitsMs) expect(length).toBeGreaterThan(10);

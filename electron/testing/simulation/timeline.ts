@@ -1,19 +1,19 @@
-/** Virtual time: what is to happen when, in ms. Of what is due at the same time, what was asked for first comes first. */
+/** A virtual-time scheduler, in ms. Events due at the same time run in scheduling order. */
 import { performance } from 'node:perf_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
 
 type Due = { readonly at: number; readonly order: number; work: (() => void) | null };
 
-/** Turns of the event loop after each moment: what it set off there runs its course. */
+/** Event loop turns after each instant, so that triggered async work can finish. */
 const TURNS = 4;
 
 export class Timeline {
   now = 0;
   #order = 0;
-  /** A binary heap, the next first. */
+  /** A binary min-heap. */
   readonly #due: Due[] = [];
 
-  /** @returns the way to have it not happen */
+  /** @returns a function that cancels the event */
   after(ms: number, work: () => void): () => void {
     const due: Due = { at: this.now + Math.max(0, ms), order: this.#order++, work };
     this.#push(due);
@@ -26,7 +26,7 @@ export class Timeline {
     return new Promise((resolve) => this.after(ms, resolve));
   }
 
-  /** Moves time, moment by moment. `each` is called after every one. */
+  /** Advances time and calls `afterInstant` after each instant that has events. */
   async run(ms: number, each: () => void): Promise<void> {
     const end = this.now + ms;
     for (let next = this.#due[0]; next !== undefined && next.at <= end; next = this.#due[0]) {
@@ -66,7 +66,10 @@ export class Timeline {
     }
   }
 
-  /** During `work` this is what `performance.now` tells: how long a slice of work takes must not depend on the machine. */
+  /**
+   * Makes `performance.now` return virtual time during `work`, so that time slices do not depend on the
+   * machine.
+   */
   async asTheClock<T>(work: () => Promise<T>): Promise<T> {
     const now = performance.now.bind(performance);
     performance.now = () => this.now;

@@ -1,18 +1,18 @@
-/** What must hold at every moment of a run, over all workstations. */
+/** Invariants checked across all workstations at every instant of a run. */
 import { isQuorum } from '../../raft/configuration.ts';
 import { must } from '../../raft/testing/violation.ts';
 import type { PolicyRules } from '../../membership/policy/types.ts';
 import type { CoreView, Index, NodeId, Term } from '../../raft/types.ts';
 import type { SimWorkstation } from './workstation.ts';
 
-/** Who votes as a leader has it (docs/membership.md, "Who votes"). */
+/** A leader's view of the voters. */
 type Voting = Readonly<{ term: Term; index: Index; voters: readonly NodeId[] }>;
 
 type Last = Readonly<{ boot: number; term: Term; commit: Index; applied: Index }>;
 
 export class Watch {
   readonly leaders = new Map<Term, NodeId>();
-  /** How many different configurations were seen committed. */
+  /** Indexes of the committed configurations seen. */
   readonly configurations = new Set<Index>();
   committed: Index = 0;
   readonly #digests = new Map<Index, Readonly<{ digest: string; id: NodeId }>>();
@@ -41,7 +41,7 @@ export class Watch {
     }
   }
 
-  /** One leader in a term (Raft §5.2). */
+  /** At most one leader per term (Raft §5.2). */
   #leads({ id, role, term }: CoreView): void {
     if (role !== 'leader') return;
     const known = this.leaders.get(term) ?? id;
@@ -49,7 +49,7 @@ export class Watch {
     this.leaders.set(term, id);
   }
 
-  /** Of one boot nothing goes back; the term does not in any. */
+  /** Term, commit index and applied index never decrease within a boot. */
   #neverBack({ id, boots: boot }: SimWorkstation, { term, commit }: CoreView, applied: Index): void {
     const last = this.#last.get(id) ?? { boot: 0, term: 0, commit: 0, applied: 0 };
     must(
@@ -65,8 +65,8 @@ export class Watch {
   }
 
   /**
-   * Nobody is to vote who has not almost the whole log, and never do fewer vote because some look dead. Judged of each
-   * leader's own changes: of its predecessors' it knows no more who had what.
+   * Only nearly caught-up nodes are promoted, and the voter count never shrinks. Checks only a leader's own
+   * changes, because progress at the time of earlier ones is unknown.
    */
   #votes(
     { id, role, term, configuration, configurationIndex: index }: CoreView,
@@ -95,7 +95,7 @@ export class Watch {
     }
   }
 
-  /** Same index, same digest: of records, sessions, answers and roster. */
+  /** Equal applied indexes imply equal state digests. */
   #agrees(id: NodeId, applied: Index, digest: string): void {
     if (applied === 0) return;
     const known = this.#digests.get(applied);
@@ -107,7 +107,7 @@ export class Watch {
       );
   }
 
-  /** What counts as committed is on the disks of a majority. One that has forgotten says so, and is not asked. */
+  /** Committed entries are on a majority of disks. Skipped while any disk is damaged. */
   #isDurable(
     { commit, configuration, configurationCommitted, role, id }: CoreView,
     shop: readonly SimWorkstation[],

@@ -1,6 +1,6 @@
 /**
- * One workstation of the simulated shop: the real replica and the real steward over a simulated disk, network and
- * clock. It can crash, sleep, freeze and come back; its disk and its time outlive that.
+ * A real replica and voter manager on a simulated disk, network and clock. It can crash, sleep, freeze and
+ * restart, keeping its disk and clock.
  */
 import { Steward } from '../../membership/steward.ts';
 import type { PolicyRules } from '../../membership/policy/types.ts';
@@ -13,9 +13,9 @@ import { SimDisk } from './disk.ts';
 import type { SimNetwork } from './network.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The workstation that was asked is gone: what came of it nobody knows. */
+/** The workstation is down, so the request's outcome is unknown. */
 export class Gone extends Error {
-  override readonly name = 'Gone';
+  override readonly name = 'NodeDownError';
 }
 
 export type Surroundings = Readonly<{
@@ -24,7 +24,7 @@ export type Surroundings = Readonly<{
   random: Random;
   rules: PolicyRules;
   timing: Partial<Timing>;
-  /** Something failed that no fault explains. */
+  /** Reports a failure that no injected fault explains. */
   violated: (cause: unknown) => void;
 }>;
 
@@ -33,7 +33,7 @@ const STEWARD_MS = 250;
 export class SimWorkstation {
   readonly id: NodeId;
   readonly disk: SimDisk;
-  /** How fast its clock goes; and by how much its wall clock is wrong, in ms. */
+  /** Clock speed factor. `wallOffset` is the wall clock's error in ms. */
   rate = 1;
   wallOffset = 0;
   boots = 0;
@@ -41,7 +41,7 @@ export class SimWorkstation {
   #steward: Steward | null = null;
   readonly #around: Surroundings;
   readonly #fallback: Configuration;
-  /** Monotonic ms as of `#asOf`, which stand still in sleep. */
+  /** Monotonic ms as of `#asOf`. Pauses during sleep. */
   #monotonic = 1_000;
   #asOf = 0;
   #asleep: 'frozen' | 'sleeps' | null = null;
@@ -50,7 +50,7 @@ export class SimWorkstation {
   #timers: (() => void)[] = [];
   #gone: (() => void)[] = [];
 
-  /** @param fallback who votes until its log says */
+  /** @param fallback the configuration to use until the log has one */
   constructor(id: NodeId, fallback: Configuration, around: Surroundings) {
     this.id = id;
     this.#fallback = fallback;
@@ -58,7 +58,7 @@ export class SimWorkstation {
     this.disk = new SimDisk(around.timeline, around.random);
   }
 
-  /** It is on, and not about to end. */
+  /** Whether it is running and not shutting down. */
   get stays(): boolean {
     return this.isOn && !this.#leaves;
   }
@@ -68,7 +68,7 @@ export class SimWorkstation {
   get isAwake(): boolean {
     return this.isOn && this.#asleep === null;
   }
-  /** Null while it is off. */
+  /** Null while stopped. */
   get replica(): Replica | null {
     return this.#replica;
   }
@@ -147,7 +147,7 @@ export class SimWorkstation {
     this.#every(STEWARD_MS, () => this.#steward?.tick());
   }
 
-  /** Power off, or kill -9: what runs there is gone in the middle of what it does. */
+  /** Stops abruptly, like a power loss or kill -9. */
   crash(): void {
     if (!this.isOn) return;
     this.#pass();
@@ -162,7 +162,7 @@ export class SimWorkstation {
     for (const tell of this.#gone.splice(0)) tell();
   }
 
-  /** Ends in good order: it finishes its writes and says goodbye. */
+  /** Stops gracefully: steps down and finishes its writes. */
   shutDown(): void {
     const replica = this.#replica;
     if (replica === null || this.#asleep !== null) return;
@@ -177,7 +177,7 @@ export class SimWorkstation {
     );
   }
 
-  /** `frozen`: it gets no turn, and does not know (SIGSTOP). `sleeps`: its clock stands still, and it is told. */
+  /** `frozen`: paused without notice (SIGSTOP). `sleeps`: notified first, and its monotonic clock pauses. */
   sleep(how: 'frozen' | 'sleeps'): void {
     if (!this.isAwake) return;
     this.#pass();
@@ -194,7 +194,6 @@ export class SimWorkstation {
     if (how === 'sleeps') this.#replica?.listen();
   }
 
-  /** A minute has more or fewer ms there from now on. */
   goesAt(rate: number): void {
     this.#pass();
     this.rate = rate;
@@ -210,9 +209,9 @@ export class SimWorkstation {
 
   #whileOn<T>(ask: (replica: Replica) => Promise<T>): Promise<T> {
     const replica = this.#replica;
-    if (replica === null || this.#asleep !== null) return Promise.reject(new Gone('it is off'));
+    if (replica === null || this.#asleep !== null) return Promise.reject(new Gone('the workstation is not running'));
     return new Promise<T>((resolve, reject) => {
-      const gone = () => reject(new Gone('it went off'));
+      const gone = () => reject(new Gone('the workstation crashed'));
       this.#gone.push(gone);
       void ask(replica)
         .then(resolve, reject)
@@ -227,7 +226,7 @@ export class SimWorkstation {
     return this.#monotonic;
   }
 
-  /** Lets the time until now have passed at the rate that held. */
+  /** Advances the monotonic clock to the present at the current rate. */
   #pass(): void {
     const { now } = this.#around.timeline;
     if (this.#asleep !== 'sleeps') this.#monotonic += (now - this.#asOf) * this.rate;
@@ -240,7 +239,7 @@ export class SimWorkstation {
     else this.#held.push(work);
   }
 
-  /** Of the calls that fall into sleep one is made up for. */
+  /** Calls missed during sleep collapse into one. */
   #every(ms: number, work: () => void): () => void {
     const { timeline } = this.#around;
     const boot = this.boots;

@@ -12,7 +12,7 @@ import { notSavedWords } from '../../view/file-words.ts';
 import { useWords } from '../../store/language.ts';
 import type { ActivityFilter } from '../../view/activity.ts';
 
-/** So many are told before the window has a turn. */
+/** Entries formatted before yielding to the event loop. */
 const AT_A_TIME = 500;
 
 async function rowsOf(words: Words, all: readonly Activity[], filter: ActivityFilter) {
@@ -27,7 +27,7 @@ async function rowsOf(words: Words, all: readonly Activity[], filter: ActivityFi
   return rows;
 }
 
-/** Everything that passes the filter as a table for other programs, also what is not shown yet. */
+/** Exports all activity that matches the filter as CSV, including pages not yet loaded. */
 export function ActivityFiles({ filter }: Readonly<{ filter: ActivityFilter }>) {
   const reader = useReader();
   const files = useFiles();

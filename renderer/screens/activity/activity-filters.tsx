@@ -4,11 +4,11 @@ import { useWords } from '../../store/language.ts';
 import { KINDS, TIMES } from '../../view/activity.ts';
 import { ActivityFiles } from './activity-files.tsx';
 
-/** What the screen lets through: by words, person, kind and time; and all of that as a file. */
+/** Search, person, type and time filters, plus the export menu. */
 export function ActivityFilters({ people }: Readonly<{ people: readonly string[] }>) {
   const { t } = useWords();
   const filter = useFilters((filters) => filters.activity);
-  // Who was chosen stays so where none of what is shown is theirs.
+  // Keep the selected person listed even if no loaded entry is theirs.
   const offered =
     filter.person === '' || people.includes(filter.person) ? people : [...people, filter.person];
   return (
@@ -46,10 +46,9 @@ export function ActivityFilters({ people }: Readonly<{ people: readonly string[]
 
 type ChoiceProps<V extends string> = Readonly<{
   label: string;
-  /** What it is called that nothing is chosen. */
+  /** Label of the unfiltered option. */
   all: string;
   value: V | '';
-  /** Each with what it is called. */
   choices: readonly (readonly [value: V, label: string])[];
   onChange: (value: V | '') => void;
 }>;

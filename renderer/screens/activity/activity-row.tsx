@@ -17,13 +17,11 @@ import { Who } from './who.tsx';
 
 type ActivityRowProps = Readonly<{
   activity: Activity;
-  /** Whether it may be taken back. */
   undo: boolean;
-  /** Whether it was taken back. */
   gone: boolean;
 }>;
 
-/** One thing that somebody did, and how it is taken back. */
+/** An activity entry with its Undo button. */
 export const ActivityRow = memo(function ActivityRow({
   activity,
   undo,

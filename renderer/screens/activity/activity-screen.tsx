@@ -22,14 +22,14 @@ import { ActivityRow } from './activity-row.tsx';
 import { Originals } from './deed.tsx';
 import { TogetherRow } from './together-row.tsx';
 
-/** Who did what, the newest first. */
+/** The activity log, newest first. */
 export function ActivityScreen() {
   const { shown, reading, failed, older } = useArchive('activity');
   const wanted = useDeferredValue(useFilters((filters) => filters.activity));
   const now = useNow();
   const words = useWords();
   const { t } = words;
-  // What was done with one click is undone as a whole: it is never shown in part.
+  // A batch is undone as a whole, so keep loading until it is complete.
   const isCut = shown !== null && shown.next !== null && !reading && !failed && endsTogether(shown.records);
   const readWhole = useEffectEvent(() => older(({ records }) => !endsTogether(records)));
   useEffect(() => {
@@ -69,7 +69,7 @@ export function ActivityScreen() {
               <ul className="activities">
                 {inLines(activities).map((line) =>
                   line.kind === 'together' ? (
-                    // The newest of them stays the same while older ones are read.
+                    // Keyed by the newest entry, which is stable as older ones load.
                     <TogetherRow key={line.activities[0]?.id} activities={line.activities} gone={gone} />
                   ) : (
                     <ActivityRow

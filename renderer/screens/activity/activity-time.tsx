@@ -1,6 +1,6 @@
 import { useWords } from '../../store/language.ts';
 
-/** When something was done, on the day that it stands under. */
+/** Time of day only; the section heading has the date. */
 export function ActivityTime({ at }: Readonly<{ at: number }>) {
   const { exactMoment, timeOfDay } = useWords();
   return (

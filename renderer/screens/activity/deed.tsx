@@ -6,16 +6,16 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { deedParts, type Original } from '../../view/activity-words.ts';
 
-/** Where activities are found that others took back. */
+/** Looks up the activity that an undo entry reverted. */
 export const Originals = createContext<Original>(() => undefined);
 
 type DeedProps = Readonly<{ activity: Activity }>;
 
-/** What was done, with a way to each printer that it was done to. */
+/** Describes an activity, with links to the printers involved. */
 export const Deed = ({ activity }: DeedProps) =>
   activity.undoes === null ? <Parts activity={activity} /> : <Undo activity={activity} />;
 
-/** By itself: what else is read concerns no other. */
+/** A separate component, so only undo entries re-render when the context changes. */
 function Undo({ activity }: DeedProps) {
   return <Parts activity={activity} original={useContext(Originals)} />;
 }

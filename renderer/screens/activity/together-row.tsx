@@ -18,7 +18,7 @@ import { Who } from './who.tsx';
 
 type TogetherRowProps = Readonly<{ activities: readonly Activity[]; gone: ReadonlySet<string> }>;
 
-/** What was done with one click: one line, which opens to every entry. */
+/** A batch of activities as one expandable row. */
 export function TogetherRow({ activities, gone }: TogetherRowProps) {
   const words = useWords();
   const { t } = words;
@@ -27,7 +27,7 @@ export function TogetherRow({ activities, gone }: TogetherRowProps) {
   if (newest === undefined || oldest === undefined) return null;
   const { at, operator, workstation } = newest;
   const label = t('activity.together.entries', { first: oldest.id, last: newest.id });
-  // Not that of its newest entry, which has a place of its own for what is said.
+  // Distinct from the newest entry's scope, which has its own notice.
   const scope = `activities:${newest.id}`;
   return (
     <li className="activity-together" aria-label={label}>
@@ -57,7 +57,7 @@ export function TogetherRow({ activities, gone }: TogetherRowProps) {
   );
 }
 
-/** Takes back at once what of it can be and was not; gone where there is no such thing. */
+/** Undoes the batch's remaining undoable entries. Hidden if there are none. */
 function UndoAll({ activities, gone, scope }: TogetherRowProps & Readonly<{ scope: string }>) {
   const { t } = useWords();
   const takeBack = useTakeBack();

@@ -14,7 +14,7 @@ import { SpoolRow } from './spool-row.tsx';
 
 type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
 
-/** One product with its spools. The rows are drawn anew only where their own spool has changed. */
+/** A filament and its spools. Each row re-renders only when its own spool changes. */
 export function FilamentCard({ filament, spools }: FilamentCardProps) {
   const { t } = useWords();
   const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);

@@ -18,7 +18,7 @@ import { Shelf } from './shelf.tsx';
 import { ToReorder } from './to-reorder.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 
-/** What the shop has to print with: products and the spools of each, or all spools in one list. */
+/** The inventory, grouped by filament or as a flat spool list. */
 export function FilamentScreen() {
   const { t } = useWords();
   const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
@@ -59,7 +59,7 @@ export function FilamentScreen() {
   );
 }
 
-/** A moment behind what is typed: the list is drawn once for each key, and nothing around it. */
+/** Defers the filter so that typing re-renders only the list, once per keystroke. */
 function Spools() {
   const view = useSpoolList((list) => list.view);
   const filter = useDeferredValue(useFilters((filters) => filters.filament));
@@ -88,7 +88,7 @@ function ShowRetired() {
   );
 }
 
-/** Listens for itself: what is typed stands in its box before anything below is drawn anew. */
+/** Subscribes separately so the search box updates before the list re-renders. */
 function Head() {
   const words = useWords();
   const { t } = words;

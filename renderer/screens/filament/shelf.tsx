@@ -8,10 +8,10 @@ import { useReplica } from '../../store/replica.ts';
 import { type FilamentFilter, filamentGroups } from '../../view/filaments.ts';
 import { FilamentCard } from './filament-card.tsx';
 
-/** Cards that are drawn at a time. */
+/** Cards rendered per batch. */
 const STEP = 12;
 
-/** Filament product by product, with the spools of each. */
+/** One card per filament, with its spools. */
 export const Shelf = memo(function Shelf({ filter }: Readonly<{ filter: FilamentFilter }>) {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);

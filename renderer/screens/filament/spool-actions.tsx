@@ -5,7 +5,7 @@ import { useRecordActions } from '../../parts/record-actions.tsx';
 import { openDialog } from '../../store/desk.ts';
 import { useWords } from '../../store/language.ts';
 
-/** What can be done with one spool: weighing it at hand, the rest in its menu. */
+/** A spool's Weigh button and action menu. */
 export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
   const { t } = useWords();
   const { id, retired } = spool;

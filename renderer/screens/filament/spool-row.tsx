@@ -9,7 +9,7 @@ import { useWords } from '../../store/language.ts';
 import { placeWords } from '../../view/filaments.ts';
 import { SpoolActions } from './spool-actions.tsx';
 
-/** One reel: what is left on it, what of that is promised, and what can be done with it. */
+/** A spool's remaining and reserved weight, location and actions. */
 export const SpoolRow = memo(function SpoolRow({
   spool,
   ...position

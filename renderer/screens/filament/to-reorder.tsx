@@ -5,7 +5,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { shortages } from '../../view/filaments.ts';
 
-/** What is to be bought again, where anything is. */
+/** Filaments below their reorder threshold. Hidden if there are none. */
 export function ToReorder() {
   const { t, number, roughly } = useWords();
   const filaments = useReplica(({ tables }) => tables.filaments);

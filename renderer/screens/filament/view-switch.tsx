@@ -5,7 +5,7 @@ import type { View } from '../../store/spool-list.ts';
 
 const ICONS = { products: LayoutGrid, spools: Rows3 } as const;
 
-/** By product or as one list; remembered by this browser. */
+/** Switches between the grouped and list views. The browser remembers the choice. */
 export function ViewSwitch({ view }: Readonly<{ view: View }>) {
   const { t } = useWords();
   return (

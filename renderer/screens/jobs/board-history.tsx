@@ -9,14 +9,14 @@ import { JobTable } from './job-table.tsx';
 import { OlderJobs } from './older-jobs.tsx';
 
 type BoardHistoryProps = Readonly<{
-  /** Those that pass what is looked for, the newest first. */
+  /** Jobs that match the search, newest first. */
   jobs: readonly Job[];
   search: string;
-  /** How many jobs that are over the screens have. */
+  /** Number of ended jobs in the store. */
   over: number;
 }>;
 
-/** What is found of that which has no column on a board: cancelled, done before today, or long over. */
+/** Search results that have no board column: cancelled, done before today, or archived. */
 export function BoardHistory({ jobs, search, over }: BoardHistoryProps) {
   const midnight = startOfDay(useNow());
   const sections = useMemo(() => jobSections(overBefore(jobs, midnight)), [jobs, midnight]);

@@ -7,7 +7,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { runningPrints } from '../../view/queue.ts';
 
-/** A copy is printed: with one click, or where several print, with the one that is. */
+/** Finishes a print. Offers a menu if several copies are printing. */
 export function FinishJob({ job, busy }: Readonly<{ job: Job; busy: boolean }>) {
   const { id } = job;
   const { t } = useWords();

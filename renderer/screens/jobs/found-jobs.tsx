@@ -7,10 +7,10 @@ import type { HistoryQuery } from '../../store/reader.ts';
 import { useHistory } from '../../store/use-history.ts';
 import { OlderSection } from './older-section.tsx';
 
-/** What takes less is there before anybody could read how far it is. */
+/** Faster searches show no progress. */
 const LONG_MS = 1_000;
 
-/** Everything in the archive that is looked for, the newest first, as the workstation finds it. */
+/** Archived jobs that match the query, newest first, shown as they are found. */
 export function FoundJobs({ query }: Readonly<{ query: HistoryQuery }>) {
   const words = useWords();
   const { t } = words;
@@ -36,7 +36,7 @@ export function FoundJobs({ query }: Readonly<{ query: HistoryQuery }>) {
   );
 }
 
-/** What became of it, once something has. */
+/** Summarises the result. Empty while searching. */
 function saidOf({ t, number }: Words, { found, looking, failed, looked }: HistoryView): string {
   if (failed) return t('jobs.unreachable');
   if (looking || looked === null) return '';
@@ -52,7 +52,7 @@ function progressOf({ t, number }: Words, { looked }: HistoryView): string {
   return t('jobs.history.progress', { percent, jobs: number(looked.of) });
 }
 
-/** Whether that has been so for long. */
+/** Whether `active` has been true for `PROGRESS_DELAY_MS`. */
 function useLong(is: boolean): boolean {
   const [long, setLong] = useState(false);
   useEffect(() => {

@@ -14,7 +14,7 @@ import { FinishJob } from './finish-job.tsx';
 import { useJobMenu } from './job-menu.tsx';
 import { StartJob } from './start-job.tsx';
 
-/** What can be done with a job in its state. What goes wrong is said in its row. */
+/** The actions available in a job's current state. Errors appear in its row. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
   const { id, held, status, running } = job;
   const words = useWords();

@@ -6,12 +6,12 @@ import { JOB_FILTERS } from '../../view/jobs.ts';
 import type { JobFilter } from '../../view/jobs.ts';
 
 type JobBarProps = Readonly<{
-  /** Null where nobody knows. */
+  /** Null if the count is unknown. */
   counts: Readonly<Record<JobFilter, number | null>>;
   chosen: JobFilter;
 }>;
 
-/** How jobs are shown, and which. A board has a column for each state. */
+/** View switch and filters. The board has a column per status, so it needs no filters. */
 export function JobBar({ counts, chosen }: JobBarProps) {
   const view = useJobsView((state) => state.view);
   return (
@@ -43,7 +43,7 @@ function ViewSwitch() {
   );
 }
 
-/** Chooses a state; each says how many jobs are in it. */
+/** Status filter with job counts. */
 function StateFilter({ counts, chosen }: JobBarProps) {
   const { t, number } = useWords();
   return (
@@ -67,7 +67,7 @@ function StateFilter({ counts, chosen }: JobBarProps) {
   );
 }
 
-/** When jobs have to have been finished or cancelled. */
+/** Filters by the date a job was finished or cancelled. */
 function Days() {
   const { t, locale } = useWords();
   const { from, to } = useJobsView();
@@ -80,7 +80,7 @@ function Days() {
         <label key={end} className="job-day">
           <span className="muted">{t(`jobs.history.${end}`)}</span>
           <input
-            // By itself: it is made before it is in the page.
+            // Set explicitly: the input is created before it can inherit the page's language.
             lang={locale}
             type="date"
             value={end === 'from' ? from : to}

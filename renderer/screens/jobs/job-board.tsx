@@ -9,12 +9,12 @@ import { JobCard, QueuedCard } from './job-card.tsx';
 import { QueueSorting } from './queue-sorting.tsx';
 
 type JobBoardProps = Readonly<{
-  /** Those that pass what is looked for, the newest first. */
+  /** Jobs that match the search, newest first. */
   jobs: readonly Job[];
   search: string;
 }>;
 
-/** What waits, what prints and what is done today, side by side. */
+/** Columns for queued, printing and done today. */
 export const JobBoard = memo(function JobBoard({ jobs, search }: JobBoardProps) {
   const columns = boardColumns(jobs, useNow());
   return (

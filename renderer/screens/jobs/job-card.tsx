@@ -12,7 +12,7 @@ import { Due, JobMarks } from './job-marks.tsx';
 import { JobPrinters, JobSpool, When } from './job-row.tsx';
 import { type Sorted, useSorted } from './use-sorted.tsx';
 
-/** One job on the board. It listens to its own record only. */
+/** A job on the board. Subscribes only to its own record. */
 export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   return job ? <Card job={job} {...position} /> : null;
@@ -20,7 +20,7 @@ export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id:
 
 type QueuedCardProps = Readonly<{ id: string; parted: boolean }>;
 
-/** The same in the queue, where it can be moved. */
+/** A draggable card for the queue. */
 export const QueuedCard = memo(function QueuedCard({
   id,
   parted,
@@ -34,7 +34,7 @@ export const QueuedCard = memo(function QueuedCard({
 function Card({ job, sorted, ...position }: Readonly<{ job: Job; sorted?: Sorted }> & RowPosition) {
   const { t } = useWords();
   return (
-    // The hook does not ask of what kind an element is.
+    // The hook's ref is typed for any element.
     <li
       {...position}
       ref={sorted?.ref as Ref<HTMLLIElement> | undefined}
@@ -53,7 +53,7 @@ function Card({ job, sorted, ...position }: Readonly<{ job: Job; sorted?: Sorted
   );
 }
 
-/** Not drawn anew for every place that a card moves by. */
+/** Memoised so that dragging does not re-render it. */
 const CardFacts = memo(function CardFacts({ job }: Readonly<{ job: Job }>) {
   const words = useWords();
   return (

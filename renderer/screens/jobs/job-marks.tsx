@@ -8,7 +8,7 @@ import { copiesWords, priorityWords } from '../../view/job-words.ts';
 import { isOpen } from '../../view/jobs.ts';
 import { bestStart, whereFits, whyWaits } from '../../view/queue.ts';
 
-/** What has to be known of a job beside its name, where there is something: order, customer, why it waits. */
+/** A job's hold status, copies, priority, customer and reason for waiting. */
 export function JobMarks({ job }: Readonly<{ job: Job }>) {
   const words = useWords();
   const why = useQueue((tables) => {
@@ -53,7 +53,7 @@ export function JobMarks({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-/** Until when a job is wanted, while that still counts. */
+/** The due date of an open job. */
 export function Due({ job: { dueAt, status } }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const now = useNow();

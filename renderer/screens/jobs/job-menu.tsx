@@ -27,7 +27,7 @@ import { bestStart, obstacles, runningPrints, startCommand, startsOf } from '../
 const SIZE = 15;
 type Act = ReturnType<typeof useAct>;
 
-/** Everything else that can be done with a job, found out when the menu is opened. */
+/** A job's menu entries, computed when the menu opens. */
 export function useJobMenu(job: Job): () => readonly MenuEntry[] {
   const act = useAct();
   const words = useWords();
@@ -55,7 +55,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
   };
 }
 
-/** Every place that the job would fit, with what is in the way there, and the way past that. */
+/** One start action per compatible printer, with any blockers, plus "Start anyway". */
 function starts(words: Words, { id }: Job, act: Act): readonly MenuEntry[] {
   const { tables } = useReplica.getState();
   const { t } = words;
@@ -70,7 +70,7 @@ function starts(words: Words, { id }: Job, act: Act): readonly MenuEntry[] {
       label: placeLabel(words, start, isFree),
       icon: <Play aria-hidden size={SIZE} />,
       hint: blocked === '' ? spoolHint(words, spool, load) : obstacles(words, start),
-      // What prints cannot be overruled; whatever else is in the way can, with eyes open.
+      // A busy printer cannot be overridden; other blockers can, after confirmation.
       disabled: blocked !== '' && !isFree,
       run: () => (blocked === '' ? act(startCommand(start), `job:${id}`) : overrule(start)),
     };
@@ -84,7 +84,7 @@ function starts(words: Words, { id }: Job, act: Act): readonly MenuEntry[] {
   return [{ label: t('jobs.startPlaces'), icon: <Play aria-hidden size={SIZE} />, actions }, anyway];
 }
 
-/** The printer, and what choosing it says or asks. */
+/** The printer's name, noting a plate to clear or a required override. */
 function placeLabel({ t }: Words, { printer, clear, blocked }: Start, isFree: boolean): string {
   const name = printer ?? '';
   if (blocked === '') return clear ? t('jobs.placeClear', { printer: name }) : name;
@@ -110,7 +110,7 @@ function moves({ t }: Words, { id }: Job, act: Act): readonly MenuAction[] {
   ];
 }
 
-/** What can happen to a print that runs; with where, if there are several. */
+/** Actions for each running print, naming the printer if there are several. */
 function prints({ t }: Words, job: Job): readonly MenuAction[] {
   const running = runningPrints(useReplica.getState().tables, job);
   return running.flatMap(({ id: print, printer }): MenuAction[] => {

@@ -18,7 +18,7 @@ import { JobActions } from './job-actions.tsx';
 import { Due, JobMarks } from './job-marks.tsx';
 import { type Sorted, useSorted } from './use-sorted.tsx';
 
-/** One job. It listens to its own record only. */
+/** A job in the table. Subscribes only to its own record. */
 export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   return job ? <JobLine job={job} actions={JobActions} {...position} /> : null;
@@ -26,7 +26,7 @@ export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: s
 
 type QueuedRowProps = Readonly<{ id: string; parted: boolean }>;
 
-/** The same in the queue, where it can be moved. */
+/** A draggable row for the queue. */
 export const QueuedRow = memo(function QueuedRow({ id, parted, ...position }: QueuedRowProps & RowPosition) {
   const job = useReplica(({ tables }) => tables.jobs.get(id));
   const sorted = useSorted(id, parted);
@@ -36,13 +36,13 @@ export const QueuedRow = memo(function QueuedRow({ id, parted, ...position }: Qu
 type Actions = ComponentType<Readonly<{ job: Job }>>;
 type JobLineProps = Readonly<{ job: Job; actions: Actions; sorted?: Sorted }>;
 
-/** A job's line in a table, of the queue or of what is long over. */
+/** Row markup shared by current and archived jobs. */
 export function JobLine({ job, actions, sorted, ...position }: JobLineProps & RowPosition) {
   const { t } = useWords();
   return (
     <tr
       {...position}
-      // The hook does not ask of what kind an element is.
+      // The hook's ref is typed for any element.
       ref={sorted?.ref as Ref<HTMLTableRowElement> | undefined}
       style={sorted?.style}
       role="row"
@@ -60,7 +60,7 @@ export function JobLine({ job, actions, sorted, ...position }: JobLineProps & Ro
   );
 }
 
-/** Not drawn anew for every place that a row moves by. */
+/** Memoised so that dragging does not re-render it. */
 const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job; actions: Actions }>) {
   const words = useWords();
   const { id, file, note } = job;
@@ -110,7 +110,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
   );
 });
 
-/** The spools that it is or was printed from, or that it is for; else what it asks for. */
+/** The spools used, else the assigned spool, else the required material. */
 export function JobSpool({ job }: Readonly<{ job: Job }>) {
   const printed = useReplica(useShallow(({ tables }) => spoolsPrinting(tables, job)));
   const spools = printed.length === 0 && job.spool !== null ? [job.spool] : printed;
@@ -124,7 +124,7 @@ export function JobSpool({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-/** The printer that it is for, or those that are or were at it. */
+/** The assigned printer, or the printers used. */
 export function JobPrinters({ job }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => printerWords(tables, job));
@@ -135,7 +135,7 @@ export function JobPrinters({ job }: Readonly<{ job: Job }>) {
   );
 }
 
-/** For how long it has been printing, or since when it is what it is. */
+/** Elapsed time for a running job; otherwise its completion or creation time. */
 export function When({ job }: Readonly<{ job: Job }>) {
   const { t } = useWords();
   const startedAt = useReplica(({ tables }) => tables.prints.get(job.print ?? '')?.startedAt);

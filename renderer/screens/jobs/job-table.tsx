@@ -9,13 +9,13 @@ import { QueueSorting } from './queue-sorting.tsx';
 
 type JobTableProps = Readonly<{
   sections: readonly JobSection[];
-  /** Whether they are only a part of what there is. */
+  /** Whether a search hides some jobs. */
   parted: boolean;
 }>;
 
 /**
- * Jobs by state. What stands in a column can be seen from what stands there, so the names of the columns are
- * for the ears only. Roles are spelled out, since narrow windows lay the rows out as cards.
+ * Jobs grouped by status. Column headers are for screen readers only. Roles are explicit because narrow
+ * layouts restyle the rows as cards.
  */
 export const JobTable = memo(function JobTable({ sections, parted }: JobTableProps) {
   return (
@@ -45,7 +45,7 @@ function Section({ section: { status, jobs } }: SectionProps) {
   );
 }
 
-/** What waits, to be sorted. */
+/** The sortable section of queued jobs. */
 function Queue({ section: { status, jobs }, parted }: SectionProps & Readonly<{ parted: boolean }>) {
   const queue = useQueueOrder(jobs);
   return (
@@ -87,7 +87,6 @@ function Frame({ status, length, children }: FrameProps) {
   );
 }
 
-/** The names of the columns. */
 export function JobColumns({ status }: Readonly<{ status: JobStatus }>) {
   const { t } = useWords();
   const place = status === 'Queued' ? (['place'] as const) : [];

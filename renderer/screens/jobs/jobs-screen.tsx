@@ -24,7 +24,7 @@ import { JobBoard } from './job-board.tsx';
 import { JobTable } from './job-table.tsx';
 import { OlderJobs } from './older-jobs.tsx';
 
-/** The queue: what prints, what waits, what is over; as a table by state, or as a board. */
+/** All jobs, as a table grouped by status or as a board. */
 export function JobsScreen() {
   const { t } = useWords();
   const jobs = useReplica(({ tables }) => tables.jobs);
@@ -87,15 +87,15 @@ type JobListProps = Readonly<{
   jobs: Shop['jobs'];
   filter: JobFilter;
   search: string;
-  /** Days, as they are chosen. */
+  /** Date range, as entered in the filter. */
   from: string;
   to: string;
 }>;
 
-/** Jobs by state, and below them those that are long over. */
+/** Jobs grouped by status, followed by archived jobs. */
 function JobList({ jobs, filter, search, from, to }: JobListProps) {
   const { t } = useWords();
-  // Days are asked for where they can be chosen.
+  // The date filter applies only while it is visible.
   const isOpenOnly = filter === 'Queued' || filter === 'Running';
   const during = useMemo(() => (isOpenOnly ? WHENEVER : duringDays(from, to)), [isOpenOnly, from, to]);
   const around = useAround();
@@ -130,7 +130,7 @@ function nothingFound(t: Words['t'], filter: JobFilter, search: string, during: 
   return isSearch(search, during) ? t('jobs.empty.thatTime') : t('jobs.empty.inState');
 }
 
-/** By what else jobs are found: where they were printed, and what is on their spools. */
+/** Related tables, so a search also matches a job's printers and filament. */
 const useAround = () =>
   useReplica(useShallow(({ tables: { prints, spools, filaments } }) => ({ prints, spools, filaments })));
 
@@ -144,7 +144,7 @@ function NewJob() {
   );
 }
 
-/** A job needs a printer and a spool: says which of them is missing. */
+/** Empty state that prompts for a missing printer or spool. */
 function FirstJob({ action }: Readonly<{ action: React.ReactNode }>) {
   const { t } = useWords();
   const printers = useReplica(({ tables }) => tables.printers.size);

@@ -12,14 +12,14 @@ import { FoundJobs } from './found-jobs.tsx';
 import { OlderSection } from './older-section.tsx';
 
 type OlderJobsProps = Readonly<{
-  /** How many jobs that are over the screens have. */
+  /** Number of ended jobs in the store. */
   over: number;
   filter: JobFilter;
   search: string;
   during: During;
 }>;
 
-/** What is over for so long that screens do not have it any more: searched at once, or read on demand. */
+/** Archived jobs. Searched automatically; otherwise loaded on demand. */
 export function OlderJobs({ over, filter, search, during }: OlderJobsProps) {
   const { t } = useWords();
   const [wanted, setWanted] = useState(false);
@@ -41,7 +41,7 @@ export function OlderJobs({ over, filter, search, during }: OlderJobsProps) {
   );
 }
 
-/** What is long over can have become that alone. */
+/** Archived jobs are always done or cancelled. */
 const asStatus = (filter: JobFilter) => (filter === 'Done' || filter === 'Cancelled' ? filter : null);
 
 function Older({ filter }: Readonly<{ filter: JobFilter }>) {

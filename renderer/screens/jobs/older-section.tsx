@@ -11,23 +11,23 @@ import { JobColumns } from './job-table.tsx';
 
 type OlderSectionProps = Readonly<{
   jobs: readonly Job[];
-  /** What there is to know of them as a whole; empty: nothing. */
+  /** Status text. May be empty. */
   said: string;
-  /** What is told of the way there, for eyes. */
+  /** Search progress, hidden from screen readers. */
   progress?: string;
-  /** How to read on. */
+  /** The load-more control. */
   children: ReactNode;
 }>;
 
 const ROW_HEIGHT = 56;
 
-/** Jobs that screens do not have any more. */
+/** A table of archived jobs. */
 export function OlderSection({ jobs, said, progress = '', children }: OlderSectionProps) {
   const { t } = useWords();
   return (
     <section className="section older" aria-label={t('jobs.olderJobs')}>
       <h2 className="section-title">{t('jobs.older')}</h2>
-      {/* The region is there before what it says is, or screen readers would not speak it. */}
+      {/* Screen readers only announce a live region that existed before its content. */}
       <p className="muted older-said" role="status">
         {said}
       </p>

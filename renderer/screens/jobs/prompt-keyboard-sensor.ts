@@ -1,9 +1,8 @@
 import { KeyboardSensor, type KeyboardSensorProps } from '@dnd-kit/core';
 
 /**
- * The library's keyboard sensor, which hears its keys only from the next turn of the event loop on. Whoever is
- * quicker than that, or has a busy machine, would press an arrow in vain: such keys are held back and given to
- * it in their order.
+ * dnd-kit's keyboard sensor only starts listening on the next tick, so it misses fast key presses. This
+ * subclass captures them and replays them in order.
  */
 export class PromptKeyboardSensor extends KeyboardSensor {
   constructor(props: KeyboardSensorProps) {
@@ -13,7 +12,7 @@ export class PromptKeyboardSensor extends KeyboardSensor {
       event.stopImmediatePropagation();
       setTimeout(() => event.target?.dispatchEvent(new KeyboardEvent(event.type, event)));
     };
-    // The key that picked something up is past this phase already.
+    // The key that started the drag is already past the capture phase.
     window.addEventListener('keydown', early, { capture: true });
     setTimeout(() => {
       window.removeEventListener('keydown', early, { capture: true });

@@ -19,27 +19,26 @@ import { givenUpWords, overWords, pickedUpWords, putDownWords } from '../../view
 import { PromptKeyboardSensor } from './prompt-keyboard-sensor.ts';
 
 type QueueSortingProps = Readonly<{
-  /** All of the queue, as it is shown. */
+  /** The whole queue in display order. */
   queue: readonly Job[];
   children: ReactNode;
 }>;
 
-/** A queue has one direction. */
 const upAndDown: Modifier = ({ transform }) => ({ ...transform, x: 0 });
 
-/** Near the upper and lower end of the window it goes on by itself, but never sideways. */
+/** Auto-scroll vertically only. */
 const AUTO_SCROLL = { threshold: { x: 0, y: 0.2 } };
 
-/** A mouse that only clicks moves as far. */
+/** Pixels the pointer must move before a click becomes a drag. */
 const DISTANCE = 4;
 
-/** Above which job it is put down. What the library calls `over` is a render behind a quick hand. */
+/** Returns the drop target. dnd-kit's `over` lags one render behind fast input. */
 function targetOf({ collisions, over }: DragEndEvent): string | null {
   const target = collisions?.[0] ?? over;
   return target && String(target.id);
 }
 
-/** Lets people sort the queue in it by hand, with a pointer or with keys, and tells where a job would stand. */
+/** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
 export function QueueSorting({ queue, children }: QueueSortingProps) {
   const words = useWords();
   const act = useAct();
@@ -55,7 +54,7 @@ export function QueueSorting({ queue, children }: QueueSortingProps) {
     hasMoved.current = false;
     return pickedUpWords(words, queue, String(active.id));
   };
-  /** Nothing while it is over its own place for the first time: that it was picked up is still being read. */
+  /** Silent until the job first moves, so the pick-up announcement is not interrupted. */
   const over = (event: Pick<DragOverEvent, 'active' | 'over'>): string | undefined => {
     const id = String(event.active.id);
     const target = String(event.over?.id ?? id);
@@ -92,7 +91,7 @@ export function QueueSorting({ queue, children }: QueueSortingProps) {
       <SortableContext items={ids} strategy={verticalListSortingStrategy}>
         {children}
       </SortableContext>
-      {/* For eyes; ears are told the same by the context. */}
+      {/* Visual only; `DndContext` announces the same text. */}
       {hint !== '' && (
         <p aria-hidden className="sort-hint">
           {hint}

@@ -9,11 +9,11 @@ import { startCommand, startLabel, whyWaits } from '../../view/queue.ts';
 type StartJobProps = Readonly<{
   start: Start;
   busy: boolean;
-  /** Whether copies of it are printing already: then starting one more is not the first thing to do. */
+  /** Whether other copies are already printing, which makes the button secondary. */
   another: boolean;
 }>;
 
-/** Starts a job at the best place with one click. Where none is free, the answer says what is in the way. */
+/** Starts a job on the best printer and spool. If none is available, the refusal explains why. */
 export function StartJob({ start, busy, another }: StartJobProps) {
   const act = useAct();
   const words = useWords();
@@ -32,7 +32,6 @@ export function StartJob({ start, busy, another }: StartJobProps) {
   );
 }
 
-/** Where it would be started. */
 function whereWords({ t }: Words, { printer, spool, load }: Start): string {
   if (printer === null) return t('jobs.startSomewhere');
   if (spool === null) return t('jobs.startOn', { printer });

@@ -4,7 +4,7 @@ import { GripVertical } from 'lucide-react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
 import { useWords } from '../../store/language.ts';
 
-/** What makes a row or card one that can be moved in the queue. */
+/** Props that make a row or card draggable. */
 export type Sorted = Readonly<{
   ref: Ref<HTMLElement>;
   style: CSSProperties;
@@ -12,7 +12,7 @@ export type Sorted = Readonly<{
   handle: ReactNode;
 }>;
 
-/** @param parted whether only a part of the queue is shown, in which a place says nothing */
+/** @param filtered disables dragging, since positions in a filtered queue are ambiguous */
 export function useSorted(id: string, parted: boolean): Sorted {
   const { t } = useWords();
   const sortable = useSortable({
@@ -23,7 +23,7 @@ export function useSorted(id: string, parted: boolean): Sorted {
   const { attributes, listeners, setNodeRef, setActivatorNodeRef, transform, transition } = sortable;
   return {
     ref: setNodeRef,
-    // Not scaled: rows are of different heights.
+    // Translate without scaling, because rows differ in height.
     style: { transform: CSS.Translate.toString(transform), transition },
     isDragged: sortable.isDragging,
     handle: (
@@ -32,7 +32,7 @@ export function useSorted(id: string, parted: boolean): Sorted {
         type="button"
         {...attributes}
         {...listeners}
-        // Where it cannot be moved, its title says why instead of how.
+        // When disabled, the title explains why and the drag instructions are omitted.
         aria-describedby={parted ? undefined : attributes['aria-describedby']}
         className="button icon quiet sort-handle"
         aria-label={t('jobs.sort.handle', { job: id })}

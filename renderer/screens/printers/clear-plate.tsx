@@ -4,7 +4,7 @@ import { useAct } from '../../store/commander-context.ts';
 import { useWords } from '../../store/language.ts';
 import { pendingFor, usePendings } from '../../store/pendings.ts';
 
-/** What was printed is off the plate: the printer can start again. */
+/** Marks the build plate as clear so the printer can start again. */
 export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
   const { t } = useWords();
   const act = useAct();

@@ -6,7 +6,7 @@ import { openDialog } from '../../store/desk.ts';
 import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 
-/** What to do in a shop without printers, in its order, and records to try it with where there are none at all. */
+/** Setup checklist for a shop without printers. Offers sample data if the shop is empty. */
 export function FirstSteps() {
   const { t } = useWords();
   const hasSpools = useReplica(({ tables }) => tables.spools.size > 0);
@@ -54,7 +54,7 @@ export function FirstSteps() {
 type StepProps = Readonly<{
   title: string;
   says: string;
-  /** The word for that it is done, if it is. */
+  /** The "done" label, or null if the step is incomplete. */
   done?: string | null;
   children: ReactNode;
 }>;

@@ -17,7 +17,7 @@ import { ClearPlate } from './clear-plate.tsx';
 
 type NextJobProps = Readonly<{ printer: Doing; state: PrinterState }>;
 
-/** What waits for a printer: in full where it can be started, in one line where it cannot. */
+/** A printer's next job: in full if the printer can start it, otherwise on one line. */
 export function NextJob({ printer: { id: printer, state: lasting }, state }: NextJobProps) {
   const words = useWords();
   const { t } = words;

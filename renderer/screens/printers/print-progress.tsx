@@ -7,7 +7,7 @@ import type { Progress } from '../../view/progress.ts';
 
 type PrintProgressProps = Readonly<{ print: Print; job: Job }>;
 
-/** How far a print is by its job's estimate, as a bar and in words; nothing where there is no estimate. */
+/** Estimated print progress as a bar and as text. Hidden if the job has no estimate. */
 export function PrintProgress({ print, job }: PrintProgressProps) {
   const words = useWords();
   const now = useNow();
@@ -27,7 +27,7 @@ export function PrintProgress({ print, job }: PrintProgressProps) {
 
 type ProgressBarProps = Readonly<{ progress: Progress; job: string; said: string }>;
 
-/** Full once the print is over its estimate, and then another pattern: it is not done. */
+/** An overdue print shows a full bar in a different pattern, so it does not look finished. */
 export function ProgressBar({ progress: { percent, overMs }, job, said }: ProgressBarProps) {
   const { t } = useWords();
   const over = overMs !== null;

@@ -8,7 +8,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import type { Doing } from '../../view/printers.ts';
 
-/** Everything else that can be done with a printer. */
+/** A printer's action menu. */
 export function PrinterActions({ printer }: Readonly<{ printer: Doing }>) {
   const { t } = useWords();
   const { id, state, print, retired } = printer;

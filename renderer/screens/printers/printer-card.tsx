@@ -16,13 +16,13 @@ import { SlotList } from './slot-list.tsx';
 
 type PrinterCardProps = Readonly<{
   id: string;
-  /** Of its heading: 3 where cards stand under the heading of a group. */
+  /** Heading level: 3 under a group heading. */
   level: 2 | 3;
 }>;
 
 /**
- * One printer. It listens to its own records only, so that a change draws one card and not the wall, and of what people
- * write about it nothing but those words.
+ * Subscribes only to its own printer, so a change re-renders one card. Edits to descriptive fields re-render
+ * only the subtitle.
  */
 export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardProps) {
   const { t } = useWords();
@@ -58,7 +58,7 @@ function About({ id, level }: PrinterCardProps) {
   const about = useReplica(({ tables }) => {
     const printer = tables.printers.get(id);
     if (!printer) return '';
-    // The heading above says which group it is in.
+    // The group heading already shows the group.
     return aboutWords(level === 2 ? printer : { ...printer, group: '' });
   });
   return (

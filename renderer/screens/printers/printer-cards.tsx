@@ -5,16 +5,16 @@ import { beginningOf, type PrinterGroup as PrinterGroupOf } from '../../view/pri
 import { PrinterCard } from './printer-card.tsx';
 import { PrinterGroup } from './printer-group.tsx';
 
-/** Cards that are drawn at a time. */
+/** Cards rendered per batch. */
 const STEP = 40;
 
 type PrinterCardsProps = Readonly<{
   groups: readonly PrinterGroupOf[];
-  /** Whether the shop has several: where there is only one, it needs no heading. */
+  /** False if the shop has only one group. */
   headed: boolean;
 }>;
 
-/** The cards of printers, by group where there are several. */
+/** Printer cards, grouped if there are several groups. */
 export const PrinterCards = memo(function PrinterCards({ groups, headed }: PrinterCardsProps) {
   const folded = useFolded(({ groups }) => groups);
   const [drawn, end] = useGrowing(

@@ -3,7 +3,7 @@ import type { Printer } from '../../../shared/domain/model.ts';
 import type { Words } from '../../../shared/words/words.ts';
 import { useWords } from '../../store/language.ts';
 
-/** What a printer is, as it is on record. */
+/** A printer's specifications. */
 export function PrinterFacts({ printer }: Readonly<{ printer: Printer }>) {
   const words = useWords();
   const { t, number } = words;
@@ -39,12 +39,12 @@ function Fact({ name, children }: Readonly<{ name: string; children: ReactNode }
   );
 }
 
-/** `0.4 mm, 0.6 mm`; empty where nobody said. */
+/** `0.4 mm, 0.6 mm`, or empty if unknown. */
 function nozzleWords({ millimetres }: Words, { nozzlesUm }: Printer): string {
   return nozzlesUm.map(millimetres).join(', ');
 }
 
-/** `250 × 210 × 220 mm`; empty where nobody said. */
+/** `250 × 210 × 220 mm`, or empty if unknown. */
 function volumeWords({ t, number }: Words, { widthMm, depthMm, heightMm }: Printer): string {
   if (widthMm === null && depthMm === null && heightMm === null) return '';
   const said = (mm: number | null) => (mm === null ? '?' : number(mm));

@@ -4,10 +4,10 @@ import { useShared } from '../../store/use-shared.ts';
 import { groupNames } from '../../view/printers-groups.ts';
 import { STATES } from '../../view/printers.ts';
 
-/** In the place of "all", which is no name of a group: those start with `=` here. */
+/** Value of the "all" option. Group values are prefixed with `=`, so they cannot collide with it. */
 const ALL = '';
 
-/** Which printers the wall lets through: those of a group, where there are several, and of a state. */
+/** Filters by status and, if there are several groups, by group. */
 export function PrinterFilters() {
   const { t } = useWords();
   const { group, state, retired } = useFilters((filters) => filters.printers);

@@ -8,7 +8,7 @@ import type { PrinterGroup as Group } from '../../view/printers-groups.ts';
 
 type PrinterGroupProps = Readonly<{ group: Group; folded: boolean; children: ReactNode }>;
 
-/** The printers of a group under its name, which folds them up. What they do is said all the same. */
+/** A collapsible group of printers. Its status summary stays visible when collapsed. */
 export function PrinterGroup({ group: { group, ids }, folded, children }: PrinterGroupProps) {
   const words = useWords();
   const name = group === '' ? words.t('printers.filter.noGroup') : group;

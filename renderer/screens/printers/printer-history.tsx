@@ -12,7 +12,7 @@ import { usePrinterHistory } from './use-printer-history.ts';
 
 const ROW_HEIGHT = 34;
 
-/** What was printed on a printer, the newest first. */
+/** A printer's past prints, newest first. */
 export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
   const { t } = useWords();
   const { prints, job, more, reading, failed, older } = usePrinterHistory(printer);

@@ -18,7 +18,7 @@ import { PrinterStateLine } from './printer-state-line.tsx';
 import { RunningJob } from './running-job.tsx';
 import { SlotList } from './slot-list.tsx';
 
-/** One printer with all that is known of it: now, next, before, and what it is. */
+/** A printer's status, queue, specifications and history. */
 export function PrinterPage({ id }: Readonly<{ id: string }>) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   return (
@@ -75,7 +75,7 @@ function NoSuchPrinter({ id }: Readonly<{ id: string }>) {
   const { t } = useWords();
   const text = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // It stands where the heading would: whoever came by a link is told.
+    // Focus the message in place of the heading so screen readers announce it.
     text.current?.focus();
   }, []);
   return (

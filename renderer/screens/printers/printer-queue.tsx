@@ -6,10 +6,9 @@ import { useQueue } from '../../store/queue.ts';
 import { useReplica } from '../../store/replica.ts';
 import { jobsFor } from '../../view/queue.ts';
 
-/** As far ahead as anybody plans a printer. */
 const SHOWN = 10;
 
-/** What waits for a printer, in the order of the queue. */
+/** Jobs waiting for a printer, in queue order. */
 export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
   const { t } = useWords();
   const jobs = useQueue(useShallow((tables) => jobsFor(tables, printer)));

@@ -6,7 +6,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { type Doing, freeSince, holdsFailure, stateOf } from '../../view/printers.ts';
 
-/** What a printer does, large, and for how long. */
+/** A printer's state and how long it has been in it. */
 export function PrinterStateLine({ printer }: Readonly<{ printer: Doing }>) {
   const { t } = useWords();
   const failed = useReplica(({ tables }) => holdsFailure(tables.prints, printer));

@@ -17,7 +17,7 @@ import { PrinterCards } from './printer-cards.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
 import { PrinterPage } from './printer-page.tsx';
 
-/** Every printer, what it does and what it could do next; or one of them on a page of its own. */
+/** The printer overview, or a single printer's page. */
 export function PrintersScreen() {
   const { item } = useRoute();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
@@ -25,7 +25,9 @@ export function PrintersScreen() {
   return isEmpty ? <FirstPrinter /> : <AllPrinters />;
 }
 
-/** Neither this nor the head listens to more than what it says: a change of one printer is the business of its card. */
+/**
+ * This component and the header use narrow selectors, so a change to one printer re-renders only its card.
+ */
 function AllPrinters() {
   const filter = useFilters((filters) => filters.printers);
   const groups = useShared(({ tables: { printers } }) =>

@@ -10,7 +10,7 @@ import { pendingFor, usePendings } from '../../store/pendings.ts';
 import { useReplica } from '../../store/replica.ts';
 import { PrintProgress } from './print-progress.tsx';
 
-/** What a printer prints now, how far it is, and how it ends. */
+/** The current print with its progress and its finish, fail and cancel buttons. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useWords();
   const print = useReplica(({ tables }) => tables.prints.get(id));

@@ -6,7 +6,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { type Doing, slotsOf } from '../../view/printers.ts';
 
-/** What is loaded, slot by slot, and how spools come in and out. */
+/** A printer's spool slots with load and unload buttons. */
 export function SlotList({ printer }: Readonly<{ printer: Doing }>) {
   const { t } = useWords();
   const slots = slotsOf(printer);

@@ -7,13 +7,13 @@ function subscribe(listener: () => void): () => void {
 }
 
 export type FullScreen = Readonly<{
-  /** Whether a page may ask for it: the app gives it by its own menu only. */
+  /** False in the desktop app, which enters full screen only through its menu. */
   possible: boolean;
   on: boolean;
   toggle: () => void;
 }>;
 
-/** The whole screen for this page; given back when the component goes. */
+/** Controls full-screen mode and exits it on unmount. */
 export function useFullScreen(): FullScreen {
   const on = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
   useEffect(() => () => void (document.fullscreenElement !== null && document.exitFullscreen()), []);
@@ -21,7 +21,7 @@ export function useFullScreen(): FullScreen {
     possible: bridgeOf(window) === null && document.fullscreenEnabled,
     on,
     toggle: () => {
-      // A browser that refuses leaves things as they are, and the button says so.
+      // If the browser refuses, nothing changes and the button still shows the right state.
       const asked = on ? document.exitFullscreen() : document.documentElement.requestFullscreen();
       asked.catch(() => undefined);
     },

@@ -1,4 +1,4 @@
-/** The finished prints of one printer: those that every screen has, and older ones out of the archive on demand. */
+/** A printer's finished prints: recent ones from the store, older ones from the archive on demand. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { RECENT_JOBS } from '../../../shared/domain/filing.ts';
@@ -11,17 +11,17 @@ import { type FinishedPrint, jobsById, printsOn } from '../../view/printers-hist
 
 export type PrinterHistory = Readonly<{
   prints: readonly FinishedPrint[];
-  /** A job of one of them; undefined where it was not read. */
+  /** Looks up a print's job. Undefined if it is not loaded. */
   job: (id: string) => Job | undefined;
-  /** Whether there may be older ones. */
+  /** Whether older prints may exist. */
   more: boolean;
   reading: boolean;
   failed: boolean;
-  /** Reads on, over the prints of other printers, for a while. */
+  /** Loads a bounded number of further archive pages. */
   older: () => void;
 }>;
 
-/** Read at once: pages that may have nothing of this printer, until there is something to show. */
+/** A page may have no prints of this printer, so each load fetches up to this many. */
 const PAGES_AT_ONCE = 8;
 const ENOUGH = 10;
 
@@ -29,7 +29,7 @@ export function usePrinterHistory(printer: string): PrinterHistory {
   const reader = useReader();
   const [archives] = useState(() => ({
     prints: openArchive(reader, useReplica, 'prints'),
-    // Files of prints are in their jobs, which are archived along with them.
+    // File names are on the jobs, which are archived with their prints.
     jobs: openArchive(reader, useReplica, 'jobs'),
   }));
   const [wanted, setWanted] = useState(false);
@@ -45,7 +45,7 @@ export function usePrinterHistory(printer: string): PrinterHistory {
   const archived = useStore(archives.prints.store);
   const archivedJobs = useStore(archives.jobs.store);
   const counts = jobCounts(recentJobs);
-  // Before there are that many, nothing has gone into the archive.
+  // Nothing is archived until this many jobs have ended.
   const filed = counts.Done + counts.Cancelled >= RECENT_JOBS;
   const older = jobsById(archivedJobs.shown?.records ?? []);
 

@@ -2,7 +2,7 @@ import { type RefObject, useLayoutEffect, useState } from 'react';
 
 type Size = Readonly<{ width: number; height: number }>;
 
-/** The size (px) that an element has, as it changes; null before it is laid out. */
+/** Tracks an element's size in px. Null before the first layout. */
 export function useSize(element: RefObject<HTMLElement | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {

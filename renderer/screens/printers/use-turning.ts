@@ -1,14 +1,14 @@
-/** Pages that turn by themselves until somebody stops them. */
+/** Automatic page rotation that can be paused. */
 import { useEffect, useState } from 'react';
 
 const TURN_MS = 15_000;
 
 export type Turning = Readonly<{
-  /** From 0. */
+  /** Zero-based. */
   page: number;
   paused: boolean;
   pause: (paused: boolean) => void;
-  /** So many pages on (or back, where it is negative), round and round. */
+  /** Moves by that many pages, wrapping around. Negative values go back. */
   turn: (by: number) => void;
 }>;
 
@@ -19,7 +19,7 @@ export function useTurning(pages: number): Turning {
   const page = at % pages;
   useEffect(() => {
     if (paused || pages === 1) return;
-    // Begun anew with each page, so that one that was turned to by hand stays as long as any.
+    // The timer restarts on every page, so a manually selected page gets the full interval.
     const timer = setTimeout(() => setAt((page + 1) % pages), TURN_MS);
     return () => clearTimeout(timer);
   }, [page, pages, paused]);

@@ -14,7 +14,7 @@ type WallHeadProps = Readonly<{
   fullScreen: FullScreen;
 }>;
 
-/** Whose printers these are, which page of them is shown, and the way back. */
+/** The wall's title, summary, pagination and close button. */
 export function WallHead({ group, pages, turning, fullScreen }: WallHeadProps) {
   const words = useWords();
   const { t } = words;

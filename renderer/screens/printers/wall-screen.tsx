@@ -15,13 +15,13 @@ import { WallHead } from './wall-head.tsx';
 import { WallTile } from './wall-tile.tsx';
 
 type WallScreenProps = Readonly<{
-  /** Of which group; null for all. */
+  /** The printer group to show, or null for all. */
   group: string | null;
-  /** How the shop is, where that concerns everybody. */
+  /** The shop health banner. */
   banner: ReactNode;
 }>;
 
-/** Every printer on the whole window, for a television across the room: nothing to scroll, little to press. */
+/** A full-window, non-scrolling printer overview for a wall-mounted display. */
 export function WallScreen({ group, banner }: WallScreenProps) {
   const { t } = useWords();
   const main = useRef<HTMLElement>(null);
@@ -48,7 +48,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
       {banner}
       <main ref={main} tabIndex={-1}>
         <WallHead group={group} pages={pages.length} turning={turning} fullScreen={fullScreen} />
-        {/* `style` is typed without custom properties. */}
+        {/* `CSSProperties` does not include custom properties. */}
         <div ref={tiles} className="wall-tiles" style={style as CSSProperties}>
           {room !== null && pages[turning.page]?.map((id) => <WallTile key={id} id={id} />)}
           {!loaded && <Waiting />}
@@ -59,7 +59,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
   );
 }
 
-/** Esc leaves (full screen first), the arrows turn pages, the space bar holds them. */
+/** Esc exits full screen, then the wall. Arrow keys change page and Space pauses. */
 function useWallKeys({ turn, pause, paused }: Turning): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

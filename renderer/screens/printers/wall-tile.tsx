@@ -15,7 +15,7 @@ import { progressOf, progressWords } from '../../view/progress.ts';
 import { nextOn } from '../../view/queue.ts';
 import { ProgressBar } from './print-progress.tsx';
 
-/** One printer on the wall. It listens to its own records only. */
+/** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
   const { t } = useWords();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
@@ -38,7 +38,7 @@ export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>)
   );
 });
 
-/** What prints, and for how long still. */
+/** The current file and the remaining time. */
 function Printing({ print: id }: Readonly<{ print: string }>) {
   const print = useReplica(({ tables }) => tables.prints.get(id));
   const job = useReplica(({ tables }) => tables.jobs.get(print?.job ?? ''));
@@ -80,7 +80,7 @@ function Time({ print, job }: Readonly<{ print: Print; job: Job }>) {
   );
 }
 
-/** What waits for a printer that prints nothing, or still lies on its plate, and since when. */
+/** The next job, or the print still on the plate, and how long the printer has been idle. */
 function Idle({ printer }: Readonly<{ printer: Printer }>) {
   const words = useWords();
   const { t } = words;

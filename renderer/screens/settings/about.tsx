@@ -8,7 +8,7 @@ import { Group, Row } from './rows.tsx';
 
 type AboutProps = Readonly<{ about: DesktopTold['about']; ask: AskApp }>;
 
-/** The part of the settings that is about the app itself. */
+/** The About section of the desktop app. */
 export function About(props: AboutProps) {
   const { t } = useWords();
   const group = useFound<HTMLElement>('about');
@@ -19,7 +19,7 @@ export function About(props: AboutProps) {
   );
 }
 
-/** The same in a browser, which keeps nothing that there would be to say. */
+/** The About section in a browser, which shows only the build. */
 export function AboutPage() {
   const { t } = useWords();
   const group = useFound<HTMLElement>('about');
@@ -33,7 +33,7 @@ export function AboutPage() {
   );
 }
 
-/** What this is, where it keeps things, and what helps whoever helps. */
+/** Version, data directory, diagnostics and logs. */
 export function AboutRows({ about, ask }: AboutProps) {
   const { t } = useWords();
   const [copied, setCopied] = useState(false);

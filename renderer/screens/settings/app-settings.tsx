@@ -6,7 +6,7 @@ import { Group, Toggle } from './rows.tsx';
 
 type NoticesProps = Readonly<{ notices: DesktopSettings['notices']; ask: AskApp }>;
 
-/** Of what the desktop tells while nobody looks. */
+/** Toggles for desktop notifications. */
 export function NoticeSettings({ notices, ask }: NoticesProps) {
   const { t } = useWords();
   return (
@@ -24,7 +24,7 @@ export function NoticeSettings({ notices, ask }: NoticesProps) {
   );
 }
 
-/** Whether it starts at login, as the system says. */
+/** The start-at-login toggle, as reported by the OS. */
 export function StartSetting({ start, ask }: Readonly<{ start: StartAtLogin; ask: AskApp }>) {
   const { t } = useWords();
   const { on, fixed, sentence } = start;

@@ -5,7 +5,7 @@ import { chooseTheme, THEMES, useTheme } from '../../store/theme.ts';
 import { languageOptions } from '../../view/language-options.ts';
 import { Choice, Group } from './rows.tsx';
 
-/** How it looks and which language it speaks: both change at once. */
+/** Theme and language. Both apply immediately. */
 export function Appearance({ inApp, ask }: Readonly<{ inApp: boolean; ask: AskApp }>) {
   const words = useWords();
   const { t } = words;

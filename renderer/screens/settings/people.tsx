@@ -4,7 +4,7 @@ import { useWords } from '../../store/language.ts';
 import { forgetOperator, useOperators } from '../../store/operator.ts';
 import { Group } from './rows.tsx';
 
-/** The names that this computer offers, and how one goes. */
+/** Lists and removes the operators saved on this computer. */
 export function People() {
   const { t } = useWords();
   const { picked, known } = useOperators();
@@ -13,7 +13,7 @@ export function People() {
   const forget = (name: string) => {
     forgetOperator(name);
     setRemoved(name);
-    // The button that had the focus goes with its name.
+    // The focused button is removed with its row.
     list.current?.focus();
   };
   return (

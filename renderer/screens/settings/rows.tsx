@@ -4,12 +4,12 @@ import type { ReactNode, Ref } from 'react';
 type GroupProps = Readonly<{
   title: string;
   says?: string;
-  /** Where it can be led to: it takes the focus then. */
+  /** Makes the group focusable as a navigation target. */
   ref?: Ref<HTMLElement>;
   children: ReactNode;
 }>;
 
-/** Settings of one kind, under their title. */
+/** A titled group of settings. */
 export function Group({ title, says, ref, children }: GroupProps) {
   const id = useId();
   return (
@@ -30,7 +30,7 @@ export function Group({ title, says, ref, children }: GroupProps) {
 
 type RowProps = Readonly<{ name: string; says: ReactNode; children: ReactNode }>;
 
-/** Something with a name, a sentence about it, and what can be done with it. */
+/** A setting's name, description and control. */
 export function Row({ name, says, children }: RowProps) {
   return (
     <div className="settings-row">
@@ -51,7 +51,7 @@ type ChoiceProps<T extends string> = Readonly<{
   choose: (value: T) => void;
 }>;
 
-/** One of a few, all of them in sight. */
+/** A setting shown as a radio group. */
 export function Choice<T extends string>({ name, says, options, value, choose }: ChoiceProps<T>) {
   const id = useId();
   return (
@@ -90,14 +90,14 @@ export function Choice<T extends string>({ name, says, options, value, choose }:
 type ToggleProps = Readonly<{
   name: string;
   says: string;
-  /** Why it cannot be changed from here; null where it can. */
+  /** Why the setting cannot be changed here, or null if it can. */
   fixed?: string | null;
   on: boolean;
-  /** Resolves once `on` is as it is then. */
+  /** Resolves once `on` reflects the result. */
   turn: (on: boolean) => Promise<unknown>;
 }>;
 
-/** Something that is on or off; shown as it is wanted until it is known what became of that. */
+/** A switch that updates optimistically while the change is pending. */
 export function Toggle({ name, says, fixed = null, on, turn }: ToggleProps) {
   const id = useId();
   const [wanted, setWanted] = useState<boolean | null>(null);
@@ -121,7 +121,7 @@ export function Toggle({ name, says, fixed = null, on, turn }: ToggleProps) {
         className="switch"
         aria-label={name}
         aria-describedby={`${id}-says`}
-        // Not `disabled`: what stands beside it says why, to whoever comes to it by keyboard too.
+        // Not `disabled`, so keyboard users can still reach it and hear the reason.
         aria-disabled={fixed !== null}
         checked={wanted ?? on}
         onChange={(event) => {

@@ -10,7 +10,7 @@ import { Appearance } from './appearance.tsx';
 import { NoticeSettings, StartSetting } from './app-settings.tsx';
 import { People } from './people.tsx';
 
-/** What is set on this computer, for this window and, in the app, for all of it. */
+/** Settings local to this browser or desktop app. */
 export function SettingsScreen() {
   const { t } = useWords();
   const app = useApp();

@@ -13,13 +13,13 @@ type ActionDialogProps = Readonly<{
   description: string;
   submit: string;
   danger?: boolean;
-  /** Null: what is filled in is not enough yet. */
+  /** Null while the input is incomplete. */
   action: Action | null;
   onClose: () => void;
   children?: ReactNode;
 }>;
 
-/** Asks before who belongs is changed; stays open, with the reason, where that is refused. */
+/** Confirms a membership change. Stays open and shows the reason if it is refused. */
 export function ActionDialog(props: ActionDialogProps) {
   const { title, description, submit, danger = false, action, onClose, children } = props;
   const { t } = useWords();
@@ -28,7 +28,7 @@ export function ActionDialog(props: ActionDialogProps) {
   const send = async () => {
     if (action === null) return;
     const answer = await manage(action);
-    // It may have been closed meanwhile, and another one opened.
+    // The user may have closed this dialog and opened another in the meantime.
     if (answer.ok && useDesk.getState().dialog === dialog) onClose();
   };
   return (

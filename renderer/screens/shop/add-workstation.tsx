@@ -11,7 +11,7 @@ import { useManaging } from '../../store/manager-context.ts';
 import { forgetTyped, useTyped } from '../../store/typed.ts';
 import { MadeInvitation } from './made-invitation.tsx';
 
-/** How long one is good for, with its word in the catalogue. */
+/** Invitation lifetimes in hours, with their message keys. */
 const HOURS = [
   [1, 'hour'],
   [24, 'day'],
@@ -20,15 +20,15 @@ const HOURS = [
 ] as const;
 const USES = ['1', '2', '5', '10', 'any'] as const;
 
-/** The ways in which another computer gets into the shop. */
+/** Dialog that creates an invitation for another computer. */
 export function AddWorkstation() {
   const { t } = useWords();
-  // Who has it can join: it is kept nowhere, not even through a reload of the page.
+  // An invitation is a secret and is never persisted, even across a reload.
   const [made, setMade] = useState<NewInvitation | null>(null);
   return (
     <Modal
       title={t('shop.add.title')}
-      // Whoever has made one is told first what it lets others do.
+      // Once it is created, lead with what the invitation grants.
       description={t(made === null ? 'shop.add.description' : 'shop.add.once')}
       onClose={closeDialog}
     >
@@ -56,7 +56,7 @@ function Make({ onMade }: Readonly<{ onMade: (made: NewInvitation) => void }>) {
       uses: uses === 'any' ? null : Number(uses),
       hours: Number(hours),
     });
-    // It may have been closed meanwhile, and another one opened.
+    // The user may have closed this dialog and opened another in the meantime.
     if (!answer.ok || answer.invitation === null || useDesk.getState().dialog !== dialog) return;
     forgetTyped();
     onMade(answer.invitation);

@@ -3,25 +3,25 @@ import { axisTop, EDGE, mostOf, type Series, seriesPath } from '../../view/serie
 import { STEPS } from '../../view/trends.ts';
 
 const SIZE = { width: 300, height: 48 } as const;
-/** No axis ends lower: next to nothing is not to look like a lot. */
+/** Keeps tiny values from filling the chart. */
 const LEAST_TOP = 10;
 
 const across = (y: number) => `M0 ${y}H${SIZE.width}`;
 
 type ChartProps = Readonly<{
   name: string;
-  /** How it is now; null where that is not known. */
+  /** The formatted current value, or null if unknown. */
   figure: string | null;
   series: Series;
-  /** Puts a value into words, with its unit. */
+  /** Formats a value with its unit. */
   say: (value: number) => string;
-  /** The same for the axis, where those words are too long. */
+  /** Shorter format for the axis. */
   sayShortly?: (value: number) => string;
-  /** What the line is, where the figure tells more than one thing. */
+  /** Names the plotted series if `figure` has several values. */
   legend?: string;
 }>;
 
-/** An item of a description list: a metric, and its line over the last five minutes. */
+/** A description list item with a metric's current value and a five-minute line chart. */
 export function Chart({ name, figure, series, say, sayShortly = say, legend }: ChartProps) {
   const { t, number } = useWords();
   const most = mostOf(series);

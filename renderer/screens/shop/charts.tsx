@@ -6,10 +6,10 @@ import { useTrends } from '../../store/trends.ts';
 import { MEGABYTE, type Metric, seriesOf, silentSteps, STEP_MS } from '../../view/trends.ts';
 import { Chart } from './chart.tsx';
 
-/** The lines move on at every step, also when nothing is told. */
+/** Advances the charts even when no samples arrive. */
 const clock = createNow(STEP_MS);
 
-/** The main metrics of this workstation: how each is now, and was in the last five minutes. */
+/** This workstation's main metrics over the last five minutes. */
 export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
   const { t, number, megabytes } = useWords();
   const trends = useTrends();

@@ -5,11 +5,11 @@ import { useLanguage } from '../../store/language.ts';
 import { aHealth } from '../../testing/records.ts';
 import { Details } from './details.tsx';
 
-it('Details tell how much memory the program of this workstation holds', () => {
+it("shows the workstation's resident memory", () => {
   const health = aHealth();
   const details = { ...health.details, residentBytes: 118.4 * 1024 * 1024 };
   const drawn = renderToStaticMarkup(createElement(Details, { health: { ...health, details } }));
-  // In the language of whoever runs this.
+  // The language depends on the test machine's locale.
   const { t, megabytes } = useLanguage.getInitialState().words;
   expect(drawn).toContain(`<dt>${t('shop.details.memory')}</dt><dd>${megabytes(details.residentBytes)}</dd>`);
 });

@@ -5,7 +5,7 @@ import { useWords } from '../../store/language.ts';
 import { useReplica } from '../../store/replica.ts';
 import { Charts } from './charts.tsx';
 
-/** For who knows Raft: its own words, and they stand nowhere else. */
+/** Technical details. The only part of the UI that uses Raft terms. */
 export function Details({ health }: Readonly<{ health: Health }>) {
   const { t, number } = useWords();
   const index = useReplica((replica) => replica.index);

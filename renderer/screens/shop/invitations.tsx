@@ -5,7 +5,7 @@ import { useWords } from '../../store/language.ts';
 import { invitationWords } from '../../view/membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
 
-/** Invitations and key files that still let somebody in. */
+/** Invitations and key files that are still valid. */
 export function Invitations({ invitations }: Readonly<{ invitations: readonly OpenInvitation[] }>) {
   const { t } = useWords();
   if (invitations.length === 0) return null;

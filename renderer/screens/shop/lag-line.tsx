@@ -4,7 +4,7 @@ import { lagHistoryWords, lagPath } from '../../view/membership-lag.ts';
 
 const SIZE = { width: 88, height: 22 } as const;
 
-/** How far a workstation was behind in the last minute. */
+/** A workstation's replication lag over the last minute. */
 export function LagLine({ lags }: Readonly<{ lags: Lags }>) {
   const words = useWords();
   const told = lagHistoryWords(words, lags);

@@ -7,12 +7,12 @@ import { BusyButton } from '../../parts/busy-button.tsx';
 import { closeDialog } from '../../store/desk.ts';
 import { useWords } from '../../store/language.ts';
 
-/** A new invitation in the ways in which it can be handed over: to be photographed, typed or pasted, or opened. */
+/** Shows a new invitation as a QR code, as text and as a link. */
 export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitation }>) {
   const { t } = useWords();
   const [copied, setCopied] = useState('');
   const { text, qr } = invitation;
-  // The button that made it, which had the focus, is gone.
+  // The submit button that had the focus has been unmounted.
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus(), []);
   const copy = async (what: string) => {
@@ -21,7 +21,7 @@ export function MadeInvitation({ invitation }: Readonly<{ invitation: NewInvitat
       await navigator.clipboard.writeText(what);
       setCopied(t('shop.add.copied'));
     } catch {
-      // A page without TLS has no clipboard, and a browser may keep it from any.
+      // The clipboard needs a secure context, and the browser may deny access.
       setCopied(t('shop.add.notCopied'));
     }
   };

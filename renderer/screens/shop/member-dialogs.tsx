@@ -11,7 +11,7 @@ export type MemberForms = Extract<OpenDialog['form'], `member.${string}`>;
 type Of = Readonly<{ member: Member }>;
 type MemberDialogProps = Of & Readonly<{ form: MemberForms; members: readonly Member[] }>;
 
-/** What is asked before something is done with one of the shop's workstations. */
+/** Renders the dialog for an action on a member workstation. */
 export function MemberDialog({ form, member, members }: MemberDialogProps) {
   switch (form) {
     case 'member.rename':
@@ -25,7 +25,7 @@ export function MemberDialog({ form, member, members }: MemberDialogProps) {
   }
 }
 
-/** Those that could take its place. */
+/** Members that could replace the given one. */
 export const othersOf = ({ id }: Member, members: readonly Member[]): readonly Member[] =>
   members.filter((other) => other.id !== id && !other.leaving);
 
@@ -56,7 +56,7 @@ function Rename({ member }: Of) {
 function Find({ member }: Of) {
   const words = useWords();
   const { t } = words;
-  // Where it was is mostly nearly where it is.
+  // The new address is usually similar to the old one.
   const [{ address }, type] = useTyped({ address: member.link === null ? '' : formatAddress(member.link) });
   const checked = checkAddress(words, address);
   return (
@@ -82,7 +82,7 @@ type LineProps = Readonly<{
   name: string;
   label: string;
   text: string;
-  /** Why it will not do; null: it will. */
+  /** Validation error, or null. */
   wrong: string | null;
   onText: (text: string) => void;
 }>;

@@ -9,7 +9,7 @@ import { othersOf } from './member-dialogs.tsx';
 
 type MemberMenuProps = Readonly<{ member: Member; members: readonly Member[] }>;
 
-/** What can be done with one of the shop's workstations. */
+/** A member workstation's action menu. */
 export function MemberMenu({ member, members }: MemberMenuProps) {
   const { t } = useWords();
   const { manage } = useManaging();

@@ -2,7 +2,7 @@ import { Download } from 'lucide-react';
 import { ImportButton, useExport } from '../../parts/files-menu.tsx';
 import { useWords } from '../../store/language.ts';
 
-/** Everything that the shop keeps as one file, and the way in for files. */
+/** Full export and import of the shop's data. */
 export function Records() {
   const { t } = useWords();
   const save = useExport();

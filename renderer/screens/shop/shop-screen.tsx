@@ -18,10 +18,10 @@ import { Records } from './records.tsx';
 import { useLags } from './use-lags.ts';
 import { Workstation } from './workstation.tsx';
 
-/** Of the last changes so many are told. */
+/** Number of recent membership changes shown. */
 const REASONS = 5;
 
-/** How the shop is: its workstations, what may fail, and how far each has come. */
+/** Shop health, workstations and replication status. */
 export function ShopScreen() {
   const health = useReplica((replica) => replica.health);
   const connected = useReplica(({ connection }) => connection === 'connected');
@@ -95,7 +95,7 @@ export function ShopScreen() {
           <h2 className="section-title">{t('shop.safe')}</h2>
           <ul>
             {membership.reasons.slice(0, REASONS).map((reason, n) => (
-              // The same may have happened twice.
+              // Messages are not unique.
               <li key={`${n} ${reason.sentence}`}>{membershipWords(words, reason)}</li>
             ))}
           </ul>

@@ -3,10 +3,10 @@ import { useReplica } from '../../store/replica.ts';
 import type { Lags } from '../../view/membership-lag.ts';
 import { withLag } from '../../view/membership-lag.ts';
 
-/** With `POINTS` of them, a minute. */
+/** At this interval the history covers one minute. */
 const EVERY_MS = 2_000;
 
-/** How far each workstation was behind lately, by id: looked at for as long as this is shown, and kept no longer. */
+/** Samples each workstation's replication lag, by id, while the component is mounted. */
 export function useLags(): ReadonlyMap<string, Lags> {
   const [lags, setLags] = useState(sampled(new Map()));
   useEffect(() => {
@@ -21,7 +21,7 @@ function sampled(before: ReadonlyMap<string, Lags>): ReadonlyMap<string, Lags> {
   return new Map(
     (health?.members ?? []).map(({ id, self, reachable, lag }) => {
       const heard = connection === 'connected' && (self || reachable);
-      // Of itself a workstation knows no other than that it has everything.
+      // This workstation counts as up to date unless it reports a lag.
       return [id, withLag(before.get(id) ?? [], heard ? (lag ?? (self ? 0 : null)) : null)];
     }),
   );

@@ -9,16 +9,16 @@ import { MemberMenu } from './member-menu.tsx';
 
 type WorkstationProps = Readonly<{
   member: Member;
-  /** All of them; null where this page may not change who belongs. */
+  /** All members, or null if this client may not change membership. */
   members: readonly Member[] | null;
-  /** Whether this page hears of it now. */
+  /** Whether this page is connected to its workstation. */
   connected: boolean;
-  /** Whether too few are reachable to tell how far the shop is. */
+  /** Whether quorum is lost, so the lag is unknown. */
   cutOff: boolean;
   lags: Lags;
 }>;
 
-/** One workstation: whether it can be reached from here, and how far it has come. */
+/** A workstation's reachability and replication status. */
 export function Workstation({ member, members, connected, cutOff, lags }: WorkstationProps) {
   const words = useWords();
   const { t } = words;

@@ -1,19 +1,21 @@
-/** Where the focus is, seen from what is to have it. These run in the page, and stand on nothing outside of themselves. */
+/**
+ * Works out how to move the focus to an element. These functions run in the page and must be self-contained.
+ */
 
-/** What to do next so that it has the focus. */
+/** The next step towards focusing the target. */
 export type Bearing = Readonly<{
-  /** What the keys operate, in words. */
+  /** A description of the control. */
   name: string;
 }> &
-  /** `type`: of what was pointed at, where that is an input. */
+  /** `type` is set if the target is an input. */
   (
     | Readonly<{ is: 'here'; type: string | null }>
     | Readonly<{ is: 'away'; key: string; times: number }>
-    /** Keys do not lead there as things are; they may when something has been drawn. */
+    /** Unreachable for now; a later render may change that. */
     | Readonly<{ is: 'barred'; why: string }>
   );
 
-/** @param target what somebody with a mouse would point at: a control, its label, or what stands in it */
+/** @param target what a mouse user would click: a control, its label or a descendant */
 export function bearingOf(target: Element): Bearing {
   const CONTROLS =
     'a[href], button, input, select, textarea, summary, [role^=menuitem], [tabindex]:not([tabindex="-1"])';
@@ -32,13 +34,13 @@ export function bearingOf(target: Element): Bearing {
     ...{ name, is: 'away', key: steps < 0 ? back : on, times: Math.abs(steps) },
   });
 
-  if (control === null) return barred('it is nothing that keys operate');
+  if (control === null) return barred('it is not keyboard-operable');
   if (control.matches(':disabled, [aria-disabled=true]')) return barred('it is disabled');
   if (active === control)
     return { name, is: 'here', type: target instanceof HTMLInputElement ? target.type : null };
   if (active === null || active === document.body) {
     const left: unknown = Reflect.get(window, 'focusWasAt');
-    // Of a page that was just opened nothing has the focus, and the first Tab leads to its first control.
+    // A freshly loaded page has no focus, and the first Tab goes to its first control.
     return typeof left === 'string' ? barred(`the focus was lost after ${left}`) : away(1, '', 'Tab');
   }
 
@@ -62,7 +64,7 @@ export function bearingOf(target: Element): Bearing {
     return away(group.findIndex((each) => each === control) - inGroup, 'ArrowLeft', 'ArrowRight');
   }
 
-  // By Tab, in the order of the page; a group of radio buttons is one stop.
+  // Tab follows document order. A radio group is a single tab stop.
   const stop = group.find((each) => each.checked) ?? control;
   const dialog = active.closest('[role=dialog], [role=alertdialog]');
   const isStop = (each: HTMLElement) =>
@@ -78,7 +80,7 @@ export function bearingOf(target: Element): Bearing {
   ].filter(isStop);
   const to = stops.indexOf(stop);
   if (to < 0) {
-    return barred(dialog === null ? 'it is no stop of Tab' : 'it is no stop of Tab in the open dialog');
+    return barred(dialog === null ? 'it is not a tab stop' : 'it is not a tab stop in the open dialog');
   }
   const at = stops.findIndex((each) => each === active);
   if (at < 0) {
@@ -89,15 +91,15 @@ export function bearingOf(target: Element): Bearing {
     return away(to < first ? to - first : to - first + 1, 'Shift+Tab', 'Tab');
   }
   const steps = to - at;
-  // In a dialog the last one is followed by the first.
+  // Focus wraps around in a dialog.
   const around = dialog === null ? steps : steps - Math.sign(steps) * stops.length;
   return away(Math.abs(around) < Math.abs(steps) ? around : steps, 'Shift+Tab', 'Tab');
 }
 
 /**
- * What is wrong with how the focus is shown; null: nothing, and then it is remembered where it was, so that it shows
- * where it is lost.
- * @param name what has the focus, in words
+ * Returns the problem with the focus indicator, or null. On success, remembers the control so that a later
+ * loss of focus can be traced to it.
+ * @param name a description of the focused control
  */
 export function faultOfFocus(name: string): string | null {
   const focused = document.activeElement;
@@ -107,7 +109,7 @@ export function faultOfFocus(name: string): string | null {
     const { width, height } = element.getBoundingClientRect();
     return width > 1 && height > 1 && getComputedStyle(element).opacity !== '0';
   };
-  // A box that is drawn by its label is not seen itself.
+  // A checkbox drawn by its label is itself invisible.
   const shown = [focused, label].filter((each) => each !== null).filter(isSeen);
 
   const isPainted = (colour: string) => !/^transparent$|, 0\)$|\/ 0\)$/.test(colour);
@@ -130,7 +132,7 @@ export function faultOfFocus(name: string): string | null {
       }),
     );
   };
-  if (!shown.some(isHit)) return 'it is not in sight';
+  if (!shown.some(isHit)) return 'it is obscured or off screen';
   Reflect.set(window, 'focusWasAt', name);
   return null;
 }

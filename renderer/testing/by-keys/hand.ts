@@ -1,18 +1,16 @@
 /**
- * The keyboard as the only hand of a journey: what journeys ask of a locator (`click`, `fill`, `check`, …) is done by
- * going there with Tab and arrows and pressing keys, and whatever only a pointer can do is refused. Journeys are
- * written once, and know nothing of it.
+ * Runs unmodified e2e tests by keyboard only. Locator actions (`click`, `fill`, `check`, …) navigate with Tab
+ * and the arrow keys and then press keys; pointer-only actions throw.
  */
 import type { Locator, Page } from 'playwright-core';
 import { reach } from './reach.ts';
 import { chooseOption, typeInto } from './typing.ts';
 
-/** What journeys are walked with. */
 export type Hand = 'pointer' | 'keyboard';
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Given by the project of build/vitest.ts. */
+    /** Provided by the Vitest project. */
     hand: Hand;
   }
 }
@@ -44,13 +42,13 @@ const byKeys: Partial<Locator> & ThisType<Locator> = {
   async selectOption(wanted, { timeout } = {}) {
     const name =
       typeof wanted === 'string' ? wanted : wanted !== null && 'label' in wanted ? wanted.label : undefined;
-    if (name === undefined) throw new Error('an option is chosen by its value or its label');
+    if (name === undefined) throw new Error('select an option by value or label');
     await reach(this, timeout);
     await chooseOption(this, name);
     return [name];
   },
   async setInputFiles(files, { timeout } = {}) {
-    // The input itself is hidden: the button beside it opens what a file is chosen with.
+    // The input is hidden; the button next to it opens the file chooser.
     const opener = this.locator('xpath=..').locator('button');
     await reach(opener, timeout);
     const [chooser] = await Promise.all([
@@ -70,7 +68,7 @@ const byKeys: Partial<Locator> & ThisType<Locator> = {
   },
 };
 
-/** What only a pointer does, and what would get around the keys. */
+/** Methods that need a pointer or would bypass the keyboard. */
 const REFUSED = {
   locator: ['dblclick', 'dispatchEvent', 'dragTo', 'hover', 'setChecked', 'tap'],
   page: [
@@ -89,14 +87,14 @@ const REFUSED = {
   mouse: ['click', 'dblclick', 'down', 'move', 'up', 'wheel'],
 } as const;
 
-/** Takes every pointer away, from this page and from all others of this process. */
+/** Disables pointer input for this page and every other page in this process. */
 export function leaveKeysOnly(page: Page): void {
   const locator = prototypeOf(page.locator('html'));
   Object.assign(locator, byKeys);
   refuse(locator, REFUSED.locator);
   refuse(prototypeOf(page), REFUSED.page);
   refuse(prototypeOf(page.mouse), REFUSED.mouse);
-  // Listened to from the beginning: who begins as one is opened may come too late.
+  // Listen from the start: a listener added as the chooser opens can miss the event.
   page.on('filechooser', () => undefined);
 }
 
@@ -105,7 +103,7 @@ const prototypeOf = (of: object) => Object.getPrototypeOf(of) as object;
 function refuse(prototype: object, methods: readonly string[]): void {
   for (const method of methods) {
     Reflect.set(prototype, method, () => {
-      throw new Error(`By keyboard alone there is no ${method}.`);
+      throw new Error(`${method} is not available in keyboard-only mode.`);
     });
   }
 }

@@ -1,4 +1,4 @@
-/** That the keyboard's hand refuses what somebody without a mouse could not use: a test that only passes shows nothing. */
+/** Checks that keyboard-only mode really fails on controls that need a mouse. */
 import { chromium } from 'playwright-core';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -14,20 +14,20 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-/** Shows that, and gives what is to be reached in it. */
+/** Renders the HTML and returns the target element. */
 async function shown(html: string): Promise<Locator> {
   await page.setContent(html);
-  // A page of before is not what the focus was lost in.
+  // Forget the focus recorded for the previous page.
   await page.evaluate(() => Reflect.deleteProperty(window, 'focusWasAt'));
   return page.locator('#it');
 }
-/** A busy machine takes a while to find even what is there. */
+/** On a busy machine, even finding an existing element takes a while. */
 const PATIENCE_MS = 500;
 const refused = (it: Locator, why: RegExp) => expect(reach(it, PATIENCE_MS)).rejects.toThrow(why);
 const hasFocus = (it: Locator) => it.evaluate((element) => element === document.activeElement);
 
-describe('what is reached', () => {
-  it('is before and behind, through whatever stands between', async () => {
+describe("reachable controls", () => {
+  it("tabs forwards and backwards past other elements", async () => {
     const it = await shown(
       '<button>A</button><details><summary>More</summary><button>Hidden</button></details>' +
         '<input type=radio name=r><input type=radio name=r checked><button disabled>B</button><button id=it>C</button>',
@@ -38,7 +38,7 @@ describe('what is reached', () => {
     expect(await hasFocus(page.getByText('A'))).toBe(true);
   });
 
-  it('is the control of a label, and another of a group of radio buttons by arrows', async () => {
+  it("resolves labels and moves through radio groups with the arrow keys", async () => {
     await shown(
       '<label><input type=radio name=r checked>One</label><label><input type=radio name=r>Two</label>',
     );
@@ -46,7 +46,7 @@ describe('what is reached', () => {
     expect(await page.getByLabel('Two').isChecked()).toBe(true);
   });
 
-  it('is an item of a menu, with no key more than it takes, however late the menu moves the focus', async () => {
+  it("reaches a menu item without extra presses, even if the focus moves late", async () => {
     const it = await shown(
       '<div role=menu onkeydown="const had = event.target; window.keys = (window.keys ?? 0) + 1; ' +
         'setTimeout(() => had.nextElementSibling.focus(), 100)">' +
@@ -60,7 +60,7 @@ describe('what is reached', () => {
     expect(await page.evaluate(() => Reflect.get(window, 'keys') as unknown)).toBe(2);
   });
 
-  it('is typed into, and chosen from', async () => {
+  it("types into fields and selects options", async () => {
     const field = await shown(
       '<input id=it value=old><input type=date><input type=datetime-local><select><option>a<option disabled>b<option>c</select>',
     );
@@ -80,14 +80,14 @@ describe('what is reached', () => {
   });
 });
 
-describe('what is refused', () => {
+describe("unreachable controls", () => {
   it.each([
-    ['is no control', '<p id=it>Text</p>', /nothing that keys operate/],
-    ['only a mouse can press', '<div role=button id=it tabindex=-1>Go</div>', /nothing that keys operate/],
+    ['is not a control', '<p id=it>Text</p>', /not keyboard-operable/],
+    ['only a mouse can press', '<div role=button id=it tabindex=-1>Go</div>', /not keyboard-operable/],
     [
       'Tab passes over',
       '<button id=it tabindex=-1>Go</button><a href="#">Else</a>',
-      /button "Go": it is no stop of Tab/,
+      /button "Go": it is not a tab stop/,
     ],
     ['is disabled', '<button id=it disabled>Go</button>', /it is disabled/],
     [
@@ -96,25 +96,25 @@ describe('what is refused', () => {
       /no visible focus ring/,
     ],
     [
-      'lies under something else',
+      'is covered',
       '<button id=it>Go</button><div style="position: fixed; inset: 0; background: white"></div>',
-      /not in sight/,
+      /obscured or off screen/,
     ],
     [
-      'takes more keys than anybody would press',
+      'needs too many key presses',
       `${'<button>No</button>'.repeat(151)}<button id=it>Go</button>`,
-      /keys do not lead there/,
+      /key presses did not reach it/,
     ],
     [
-      'is kept from the focus',
+      'is behind a focus trap',
       '<button>A</button><button onfocus="this.previousElementSibling.focus()">B</button><button id=it>Go</button>',
-      /keys do not lead there/,
+      /key presses did not reach it/,
     ],
-  ])('%s', async (_what, html, why) => {
+  ])("rejects an element that %s", async (_what, html, why) => {
     await refused(await shown(html), why);
   });
 
-  it('the focus was lost with what had it', async () => {
+  it("rejects if the focused element was removed", async () => {
     const it = await shown('<button onclick="this.remove()">Vanish</button><button id=it>Go</button>');
     await reach(page.getByText('Vanish'));
     await page.keyboard.press('Enter');

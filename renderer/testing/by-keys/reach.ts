@@ -1,35 +1,35 @@
-/** Going to a control by keys alone. */
+/** Moves the focus to a control using only the keyboard. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Locator } from 'playwright-core';
 import { PATIENCE_MS } from '../consoles.ts';
 import { pressInMenu } from '../keyboard.ts';
 import { bearingOf, faultOfFocus } from './bearing.ts';
 
-/** More than anybody would press to get to something. */
+/** More than any user would press to reach a control. */
 const MOST_PRESSES = 150;
-/** How often a page is looked at that is still being drawn: nothing tells when that is done. */
+/** No event signals the end of rendering, so poll. */
 const LOOK_MS = 20;
 const AGAIN_MS = 2_000;
 
 export class UnreachableError extends Error {}
 
 /**
- * Presses Tab, or arrows within menus and groups of radio buttons, until what is pointed at has the focus, in sight and
- * visibly. Rejects with UnreachableError where keys do not lead there.
- * @returns its `type`, where it is an input: that says which keys operate it
+ * Presses Tab, or the arrow keys in menus and radio groups, until the target is visibly focused. Rejects with
+ * `UnreachableError` if that is impossible.
+ * @returns the target's `type` if it is an input, which determines the keys that operate it
  */
 export async function reach(target: Locator, timeout = PATIENCE_MS): Promise<string | null> {
   const page = target.page();
   const end = performance.now() + timeout;
   await target.waitFor({ timeout });
   for (let pressed = 0; ;) {
-    // What there was a moment ago may be drawn anew.
+    // The element may be re-rendering, so allow time to find it again.
     const left = Math.max(AGAIN_MS, end - performance.now());
     const bearing = await target.evaluate(bearingOf, undefined, { timeout: left });
     const { name } = bearing;
     if (bearing.is === 'away') {
       pressed += bearing.times;
-      if (pressed > MOST_PRESSES) throw unreachable(name, `${MOST_PRESSES} keys do not lead there`);
+      if (pressed > MOST_PRESSES) throw unreachable(name, `${MOST_PRESSES} key presses did not reach it`);
       for (let n = 0; n < bearing.times; n += 1) {
         if (bearing.key === 'ArrowDown' || bearing.key === 'ArrowUp') await pressInMenu(page, bearing.key);
         else await page.keyboard.press(bearing.key);

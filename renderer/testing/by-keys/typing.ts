@@ -1,10 +1,13 @@
-/** What is done by keys with a field that has the focus. */
+/** Keyboard input for the focused field. */
 import type { Locator } from 'playwright-core';
 
-/** What is longer is pasted, as people do. */
+/** Longer values are pasted, as a user would do. */
 const MOST_TYPED = 60;
 
-/** Puts that in place of all that the field holds. @param type as `reach` gave it */
+/**
+ * Replaces the field's value.
+ * @param type as returned by `focusByKeyboard`
+ */
 export async function typeInto(field: Locator, value: string, type: string | null): Promise<void> {
   const { keyboard } = field.page();
   if (type === 'date' || type === 'datetime-local') return typeDate(field, value);
@@ -14,7 +17,7 @@ export async function typeInto(field: Locator, value: string, type: string | nul
   else await keyboard.type(value);
 }
 
-/** Part by part as an English Chromium has them: month, day, year, hour, minute, half of the day. */
+/** Types the segments in English Chromium's order: month, day, year, hour, minute, AM/PM. */
 async function typeDate(field: Locator, value: string): Promise<void> {
   const { keyboard } = field.page();
   const [, year = '', month = '', day = '', hour, minute = ''] =
@@ -30,10 +33,10 @@ async function typeDate(field: Locator, value: string): Promise<void> {
   if (typed !== value) throw new Error(`typed ${value}, but the field holds "${typed}"`);
 }
 
-/** Goes with arrows to the option of that value or label. */
+/** Selects an option by value or label with the arrow keys. */
 export async function chooseOption(field: Locator, wanted: string): Promise<void> {
   const steps = await field.evaluate((select, name) => {
-    if (!(select instanceof HTMLSelectElement)) throw new Error('it is no list');
+    if (!(select instanceof HTMLSelectElement)) throw new Error('not a select element');
     const options = [...select.options].filter((option) => !option.disabled && !option.hidden);
     const to = options.findIndex((option) => option.value === name || option.label === name);
     return to < 0 ? null : to - options.findIndex((option) => option.selected);

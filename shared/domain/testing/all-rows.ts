@@ -1,6 +1,6 @@
 import { type Change, type Shop, TABLES } from '../model.ts';
 
-/** The whole state as changes from nothing, in table order. */
+/** Yields every record as an insert, in table order. */
 export function* allRows(shop: Shop): Generator<Change> {
   for (const table of TABLES) {
     for (const [id, entity] of shop[table]) yield { table, id, entity } as Change;

@@ -1,15 +1,19 @@
-/** Commands that collide: few ids, few products, few grams, so that every rule is reached. */
+/**
+ * Command generators. Ids, products and weights come from small ranges, so that commands conflict and reach
+ * every rule.
+ */
 import fc from 'fast-check';
 import { CommandSchema } from '../commands.ts';
 import type { Command, CommandInput } from '../commands.ts';
 
-// Some look generated, some are hard on string handling: a ligature, a letter that grows when lowered, an inherited name.
+// Some ids look generated. Others stress string handling: a ligature, a letter that grows in lower case, an
+// inherited property name.
 const printer = fc.constantFrom('PR-0001', 'PR-0002', 'ﬁ İ');
 const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');
 const job = fc.constantFrom('J-0001', 'J-0002', 'J-0003', 'toString');
 const filament = fc.constantFrom('F-0001', 'F-0002', 'F-0003');
 const chosen = (id: fc.Arbitrary<string>) => fc.option(id, { nil: undefined });
-/** All that commands name. */
+/** Every colour and material that the generators use. */
 export const COLOURS = ['Red', 'red', 'Blue', 'ẞ'] as const;
 export const MATERIALS = ['PLA', 'PETG'] as const;
 const colour = fc.constantFrom(...COLOURS);
@@ -23,7 +27,7 @@ const product = fc.record({
   material,
   colour,
 });
-// Often little, so that what is promised falls short.
+// Biased towards small weights, to cause shortages.
 export const mg = fc.oneof(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 60 }));
 export const type = <T extends Command['type']>(...types: T[]) => fc.constantFrom(...types);
 
@@ -51,10 +55,10 @@ const addJob = fc.record({
   note,
 });
 
-/** By its id, a filament may be retired or not there; by its product, one is found or made. */
+/** A filament given by id may be retired or missing, whereas a product is always found or created. */
 const addSpoolById = addSpool.chain((body) => filament.map((id) => ({ ...body, filament: { id } })));
 
-/** Without a printer or a spool of its own, one that fits is looked for. */
+/** A job that may leave its printer and spool unassigned. */
 const addOpenJob = fc.record({
   type: type('job.create'),
   id: chosen(job),
@@ -117,7 +121,7 @@ const slot = fc.integer({ min: 1, max: 3 });
 export const used = fc.integer({ min: 0, max: 90 });
 const activity = fc.integer({ min: 1, max: 40 }).map(String);
 
-/** What came with version 3. */
+/** The remaining commands and optional fields. */
 const more: readonly fc.WeightedArbitrary<CommandInput>[] = [
   { weight: 12, arbitrary: addOpenJob },
   {
@@ -224,23 +228,23 @@ const opening: readonly CommandInput[] = [
   })),
 ];
 
-/** A log that begins with two printers and two spools. */
+/** Validates the inputs and prepends commands that create two printers and two spools. */
 export const checked = (inputs: readonly CommandInput[]) =>
   [...opening, ...inputs].map((input) => CommandSchema.parse(input));
 
 const logs = (steps: readonly fc.WeightedArbitrary<CommandInput>[], maxLength: number) =>
   fc.array(fc.oneof(...steps), { maxLength, size: 'max' }).map(checked);
 
-/** A day in a shop that has two printers and two spools to begin with, as checked commands. */
+/** Random logs of validated commands, starting with two printers and two spools. */
 export const commandLogs: fc.Arbitrary<readonly Command[]> = logs([...basics, ...more], 120);
 
-/** One in which people change their minds: after each command something may be taken back, mostly of what was done lately. */
+/** Logs in which any command may be followed by an undo, usually of a recent activity. */
 export const hesitantLogs: fc.Arbitrary<readonly Command[]> = fc
   .tuple(commandLogs, fc.array(fc.integer({ min: 0, max: 25 }), { minLength: 130, maxLength: 130 }))
   .map(([log, backs]) =>
     log.flatMap((command, n) => {
       const back = backs[n] ?? 0;
-      // There are about as many entries as commands by then, less those that were refused.
+      // There is about one activity per command so far, minus the refused ones.
       const id = String(Math.max(1, Math.round(n * 0.8) - (back % 13)));
       return back > 12 ? [command] : [command, { type: 'activity.undo', id } as const];
     }),

@@ -1,4 +1,4 @@
-/** Commands that are all about one job. */
+/** Generators for command logs about a single job. */
 import fc from 'fast-check';
 import type { Command, CommandInput } from '../commands.ts';
 import { checked, maybe, mg, orNone, type, used } from './commands.ts';
@@ -49,8 +49,8 @@ const whilePrinting: readonly fc.WeightedArbitrary<CommandInput>[] = [
 const life = fc.array(fc.oneof(...whilePrinting), { maxLength: 40, size: 'max' });
 
 /**
- * The life of one job, from its first start on: its spools are changed and thrown away, and its copies become more and
- * fewer. Among all other commands so many steps about one job hardly ever follow each other.
+ * One job's history from its first start, with spool changes, retirements and edits to its copies. General
+ * random logs rarely have so many consecutive steps about one job.
  */
 export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
   .tuple(orNone(fc.constant('S-0001')), copies, life)
@@ -62,7 +62,10 @@ export const eventfulLogs: fc.Arbitrary<readonly Command[]> = fc
     ]),
   );
 
-/** The same, after the regression case in `miscounted.ts`, which random logs rarely reach. */
+/**
+ * Like `singleJobLogs`, but starts with the case in `retired-spool-regression.ts`, which random logs rarely
+ * reach.
+ */
 export const miscountedLogs: fc.Arbitrary<readonly Command[]> = life.map((inputs) =>
   checked([
     { type: 'job.create', id: 'J-0001', file: 'a.gcode', weightMg: 40, spool: 'S-0001' },

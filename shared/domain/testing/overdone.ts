@@ -1,4 +1,7 @@
-/** Regression cases: the last command undoes more than is left and must be refused. Each command files one activity. */
+/**
+ * Regression cases: the last command undoes more than is left and must be refused. Each command logs one
+ * activity.
+ */
 import type { CommandInput } from '../commands.ts';
 import { job, printer, spool } from './play.ts';
 
@@ -7,7 +10,7 @@ const edit = (fields: object): CommandInput => ({ type: 'job.edit', id: 'J', ...
 const FINISH = { type: 'job.finish', id: 'J' } as const;
 const GIVE_UP = { type: 'job.fail', id: 'J', retry: false } as const;
 
-/** Five activities, after which a copy of the job `J` is being printed. */
+/** Five activities that leave a copy of job `J` printing. */
 const started = (order: object): readonly CommandInput[] => [
   ...[printer('P'), spool('S1'), spool('S2'), job('J', { copies: 2, ...order })],
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S1' },
@@ -16,9 +19,9 @@ const started = (order: object): readonly CommandInput[] => [
 export const OVERDONE = {
   noCopies: [...started({}), GIVE_UP, undo(6), edit({ copies: 1 }), undo(7)],
   tooManyCopies: [...started({ weightMg: 10 }), GIVE_UP, edit({ copies: 10_000 }), undo(6)],
-  /** Five copies become nine. */
+  /** Would turn five copies into nine. */
   copiesTwice: [...started({ copies: 5 }), FINISH, edit({ copies: 1 }), undo(7), undo(7)],
-  /** Where a second passes before the first weighing, the print is promised 10 g less than nothing. */
+  /** If a second passes before the first weighing, this would leave the print with a reservation of -10 g. */
   gramsBelowNothing: [
     ...started({ estimateSeconds: 1 }),
     { type: 'spool.weigh', id: 'S1', remainingMg: 900_000 },
@@ -26,7 +29,9 @@ export const OVERDONE = {
     { type: 'job.changeSpool', id: 'J', spool: 'S2' },
     ...[FINISH, edit({ weightMg: 90_000 }), undo(9), undo(8), undo(7)],
   ],
-  /** Likewise, the print has taken nothing in all, and 100 g from its first spool. */
+  /**
+   * With the same timing, this would leave the print with no total usage but 100 g used from its first spool.
+   */
   lessThanEarlier: [
     ...started({ estimateSeconds: 1, copies: 1 }),
     ...[undo(5), undo(6)],

@@ -4,18 +4,18 @@ import { type CommandInput, CommandSchema } from '../commands.ts';
 import { Tables } from '../tables.ts';
 import { metaOf } from './meta.ts';
 
-/** A shop in which things are done one after the other, and looked at in between. */
+/** An in-memory shop with helpers for running commands and inspecting records in tests. */
 export class Play extends Tables {
   #index = 0;
   #passedMs = 0;
 
-  /** So long nothing happens. */
+  /** Advances the clock. */
   pass(ms: number): this {
     this.#passedMs += ms;
     return this;
   }
 
-  /** Does it, and gives the answer. */
+  /** Runs a command and returns its result. */
   try(input: CommandInput): Answer {
     const command = CommandSchema.parse(input);
     const meta = metaOf(++this.#index);
@@ -24,7 +24,7 @@ export class Play extends Tables {
     return answer;
   }
 
-  /** Does what has to work; throws where it is refused. */
+  /** Runs commands, throwing if one is refused. */
   do(...inputs: readonly CommandInput[]): this {
     for (const input of inputs) {
       const answer = this.try(input);
@@ -33,7 +33,7 @@ export class Play extends Tables {
     return this;
   }
 
-  /** Why it is refused. */
+  /** Runs a command and returns its refusal, or `'accepted'`. */
   refusal(input: CommandInput): unknown {
     const answer = this.try(input);
     return answer.ok ? 'accepted' : answer.refusal;
@@ -54,7 +54,7 @@ export class Play extends Tables {
 }
 
 function found<T>(entity: T | undefined): T {
-  if (entity === undefined) throw new Error('there is no such record');
+  if (entity === undefined) throw new Error('record not found');
   return entity;
 }
 
@@ -66,7 +66,7 @@ export const printer = (id: string, more: object = {}): CommandInput => ({
   ...more,
 });
 
-/** A full reel of PLA Black of a kilogram. */
+/** A full 1 kg spool of black PLA. */
 export const spool = (id: string, more: object = {}, product: object = {}): CommandInput => ({
   type: 'spool.create',
   id,
@@ -76,7 +76,7 @@ export const spool = (id: string, more: object = {}, product: object = {}): Comm
   ...more,
 });
 
-/** A job of 100 g of PLA for whichever printer fits. */
+/** A 100 g PLA job for any printer. */
 export const job = (id: string, more: object = {}): CommandInput => ({
   type: 'job.create',
   id,

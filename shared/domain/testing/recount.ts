@@ -1,11 +1,11 @@
-/** What the maintained fields of a shop should say, counted anew from its jobs, prints and spools. */
+/** Recomputes a shop's derived fields from its jobs, prints and spools. */
 import type { Shop } from '../model.ts';
 
 export type Recount = Readonly<{
-  /** Σ of what waiting copies and running prints are promised, and of the latter alone, by spool. */
+  /** By spool: the total reserved for waiting copies and running prints, and for running prints alone. */
   reservedMg: ReadonlyMap<string, number>;
   printingMg: ReadonlyMap<string, number>;
-  /** Σ weight of waiting copies of jobs that name no spool, by what they ask for. */
+  /** Total weight of the waiting copies of jobs without a spool, by material and colour. */
   demandedMg: ReadonlyMap<string, number>;
   /** Open jobs and running prints, by printer. */
   openJobs: ReadonlyMap<string, number>;
@@ -41,13 +41,15 @@ export function recount(shop: Shop): Recount {
   return { reservedMg, printingMg, demandedMg, openJobs, running, spools };
 }
 
-/** What a promise of this counts towards: the colour, whatever its letter case, and the material in any. */
+/** The totals that an amount counts towards: its material, and its case-insensitive colour. */
 function keys(material: string, colour: string | null): readonly string[] {
   const any = JSON.stringify([material, null]);
   return colour === null ? [any] : [any, JSON.stringify([material, colour.toLowerCase()])];
 }
 
-/** Milligrams on spools in use that nobody was promised, by `[material, colour]` and `[material, null]` as JSON. */
+/**
+ * Unreserved milligrams on active spools, keyed by the JSON of `[material, colour]` and `[material, null]`.
+ */
 export function freeByColour(shop: Shop): ReadonlyMap<string, number> {
   const free = new Map<string, number>();
   for (const spool of shop.spools.values()) {
@@ -59,10 +61,7 @@ export function freeByColour(shop: Shop): ReadonlyMap<string, number> {
   return free;
 }
 
-/**
- * Milligrams that are promised beyond what there is, by spool, material, and material and colour: for each of these
- * there has to be as much as is asked of it.
- */
+/** Milligrams reserved in excess of stock: by spool, by material, and by material and colour. */
 export function overdraft(shop: Shop): ReadonlyMap<string, number> {
   const over = new Map<string, number>();
   for (const spool of shop.spools.values())

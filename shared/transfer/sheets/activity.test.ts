@@ -3,7 +3,7 @@ import { parseCsv } from '../csv.ts';
 import { shopOf } from '../testing/shops.ts';
 import { writeActivity } from './activity.ts';
 
-it('who did what is told record by record, oldest first, in cells that spreadsheets leave alone', () => {
+it("exports one row per changed record, oldest first, with formulas escaped", () => {
   const shop = shopOf([
     { type: 'printer.create', id: '=P1', maker: 'a', model: 'b' },
     { type: 'printer.edit', id: '=P1', note: 'x, "y"' },

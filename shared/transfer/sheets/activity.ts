@@ -1,4 +1,4 @@
-/** Who did what, as CSV: for people who look something up or keep it elsewhere. It cannot be brought in. */
+/** Exports the activity log as CSV. It cannot be imported. */
 import type { Activity, State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import { momentText } from '../moments.ts';
@@ -8,7 +8,9 @@ const HEADER = [
   ...['Table', 'ID', 'Before', 'After', 'Note', 'Takes back'],
 ];
 
-/** The lines of a file, oldest first: one for each record that an activity changed, or one where it is about none. */
+/**
+ * Yields the file's lines, oldest first: one per changed record, or one for an activity that changed none.
+ */
 export function* writeActivity({ archive: { activity } }: State): Generator<string, undefined> {
   yield BYTE_ORDER_MARK;
   yield* writeCsv([HEADER]);
@@ -25,6 +27,6 @@ function* rowsOf(one: Activity): Generator<readonly string[]> {
     yield [...who, table, id, fields(before), fields(after), one.note, one.undoes ?? ''];
 }
 
-/** Field by field, as they are kept; nothing where the record was not there. */
+/** The stored values as JSON, or an empty cell if the record did not exist. */
 const fields = (values: Readonly<Record<string, unknown>> | null) =>
   values === null ? '' : JSON.stringify(values);

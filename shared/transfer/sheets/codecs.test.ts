@@ -5,12 +5,12 @@ import { momentText, readMoment } from '../moments.ts';
 import { list, text } from './codecs.ts';
 import { readDecimal, writeDecimal } from './decimals.ts';
 
-it('whole numbers of a small unit are exact decimals of a large one', () => {
+it("round-trips integers through fixed-point decimals", () => {
   fc.assert(
     fc.property(
       fc.integer(),
       fc.integer({ min: 0, max: 3 }),
-      // With the other one of each three decimals can be read in two ways, and are refused.
+      // In the other pairings, three decimal places are ambiguous and rejected.
       fc.constantFrom(['.', ','] as const, [',', ';'] as const),
       (value, places, [mark, delimiter]) => {
         const written = writeDecimal(value, places);
@@ -27,7 +27,7 @@ it('whole numbers of a small unit are exact decimals of a large one', () => {
   ]);
 });
 
-it('a number may be written with a plus, zeros in front and zeros behind', () => {
+it("accepts a plus sign and leading or trailing zeros", () => {
   expect(readDecimal('+0012.500', 3, ',')).toEqual({ ok: true, value: 12_500 });
   expect(readDecimal('12.000', 0, ',')).toEqual({ ok: true, value: 12 });
   expect(readDecimal('-0', 3, ',')).toEqual({ ok: true, value: 0 });
@@ -49,7 +49,7 @@ it.each([
   '5 g',
 ])('%j is not a number', (cell) => expect(readDecimal(cell, 3, ';')).toMatchObject({ ok: false }));
 
-it('lists keep semicolons and backslashes of their items', () => {
+it("round-trips list items that contain semicolons or backslashes", () => {
   const item = fc
     .string({ unit: fc.constantFrom(';', '\\', 'a', 'b', ' '), minLength: 1 })
     .map((one) => one.trim())
@@ -63,8 +63,8 @@ it('lists keep semicolons and backslashes of their items', () => {
   expect(list(text).read(' a;b ; ;C:\\dir', ',')).toEqual({ ok: true, value: ['a', 'b', 'C:\\dir'] });
 });
 
-describe('times', () => {
-  it('are read as they were written', () => {
+describe("timestamps", () => {
+  it("round-trip exactly", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (at) => {
         expect(readMoment(momentText(at))).toBe(at);
@@ -74,7 +74,7 @@ describe('times', () => {
     expect(momentText(1)).toBe('1970-01-01T00:00:00.001Z');
   });
 
-  it('may be days, have a blank for the T, offsets, and no seconds; without an offset they are UTC', () => {
+  it("accept bare dates, a space separator, offsets and missing seconds, and default to UTC", () => {
     const noon = Date.UTC(2026, 1, 28, 12);
     const same = [
       '2026-02-28T12:00Z',
@@ -98,5 +98,5 @@ describe('times', () => {
     '2026-1-1',
     '2026-01-01T00:00+24:00',
     '20260101',
-  ])('%j is none', (text) => expect(readMoment(text)).toBeNull());
+  ])("reject %j", (text) => expect(readMoment(text)).toBeNull());
 });

@@ -1,6 +1,6 @@
 /**
- * How a value is written into a cell and read out of one. Reading gives `undefined` where an empty cell says nothing,
- * because the value cannot be empty: then a record keeps what it has, and a new one gets what is usual.
+ * Converts values to and from cells. An empty cell of a field that cannot be empty reads as `undefined`: an
+ * existing record keeps its value, and a new one gets the default.
  */
 import { z } from 'zod';
 import { type Said, said } from '../../contract/file-flaws.ts';
@@ -13,14 +13,14 @@ export type Read<V> =
   Readonly<{ ok: true; value: V | undefined }> | (Readonly<{ ok: false }> & Required<Said>);
 export type Codec<V> = Readonly<{
   write: (value: V) => string;
-  /** @param cell without blanks around it */
+  /** @param cell already trimmed */
   read: (cell: string, delimiter: Delimiter) => Read<V>;
 }>;
 
 const ok = <V>(value: V | undefined): Read<V> => ({ ok: true, value });
 const wrong = (why: Required<Said>) => ({ ok: false, ...why }) as const;
 
-/** Null as an empty cell. */
+/** Maps null to an empty cell. */
 function optional<V>(codec: Codec<V>): Codec<V | null> {
   return {
     write: (value) => (value === null ? '' : codec.write(value)),
@@ -29,13 +29,12 @@ function optional<V>(codec: Codec<V>): Codec<V | null> {
 }
 
 export const text: Codec<string> = { write: (value) => value, read: (cell) => ok(cell) };
-/** A text that cannot be empty. */
 export const word: Codec<string> = {
   write: (value) => value,
   read: (cell) => ok(cell === '' ? undefined : cell),
 };
 
-/** A whole number of thousandths, say, as decimals: 3 places for mg ⇔ g and µm ⇔ mm, 2 for cents, 0 for none. */
+/** A fixed-point decimal: 3 places for mg ⇔ g and µm ⇔ mm, 2 for cents, 0 for integers. */
 export function decimal(places: number): Codec<number> {
   return {
     write: (value) => writeDecimal(value, places),
@@ -62,7 +61,7 @@ export const moment: Codec<number> = {
   },
 };
 
-/** One of some words, whatever their letter case. */
+/** A case-insensitive enum. */
 export function oneOf<W extends string>(words: readonly W[]): Codec<W> {
   return {
     write: (value) => value,
@@ -74,7 +73,7 @@ export function oneOf<W extends string>(words: readonly W[]): Codec<W> {
   };
 }
 
-/** A list as `one; other`. A semicolon within an item is written `\;`, and a backslash `\\`. */
+/** A list written as `a; b`. Within an item, semicolons and backslashes are escaped with a backslash. */
 export function list<V>(item: Codec<V>): Codec<readonly V[]> {
   return {
     write: (values) => values.map((value) => item.write(value).replace(/[\\;]/g, '\\$&')).join('; '),

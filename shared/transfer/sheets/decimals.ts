@@ -1,4 +1,4 @@
-/** Decimal numbers in cells: exact, and refused where they could mean two things. */
+/** Exact decimal formatting and parsing for cells. Ambiguous input is rejected. */
 import { type Said, said } from '../../contract/file-flaws.ts';
 import type { Delimiter } from '../csv.ts';
 
@@ -10,14 +10,15 @@ export function writeDecimal(value: number, places: number): string {
   return `${value < 0 ? '-' : ''}${whole}${places > 0 && part !== '' ? `.${part}` : ''}`;
 }
 
-/** Longer than any number that is meant: what takes its time with them is not begun. */
+/** Longer than any real number. Checked first, to keep long input away from the regular expressions. */
 const LONGEST = 40;
 
 /**
- * The whole number that `12.5` or `12,5` is with so many places, or why it is none.
- * A thousands separator is refused, and so is what looks like one: `"1,234"` in a file whose cells commas divide, `1.234`
- * in one where semicolons do, as it is where decimals have commas. Whoever writes such files mostly means 1234 by it, and
- * a spool would be a thousand times too light.
+ * Parses `12.5` or `12,5` to an integer scaled by `places`.
+ *
+ * Rejects thousands separators and anything that could be one: `"1,234"` in a comma-delimited file, or
+ * `1.234` in a semicolon-delimited one. The author probably meant 1234, and the spool would be a thousand
+ * times too light.
  */
 export function readDecimal(
   cell: string,

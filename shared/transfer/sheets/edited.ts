@@ -1,18 +1,18 @@
-/** What an edit has to say so that a record is as its row. */
+/** Builds the edit command that makes a record match its row. */
 import { issueSaid, type Said, said } from '../../contract/file-flaws.ts';
 import type { z } from 'zod';
 import { same } from '../../domain/activity.ts';
 import { Commands, type CommandType } from '../../domain/commands.ts';
 import type { Ask, Fields, Flaw } from './sheet.ts';
 
-/** The words for what a schema found, where the value was there at all. */
+/** Describes a zod issue, reporting an undefined value as missing. */
 export const issueWords = (issue: z.core.$ZodIssue, value: unknown): Said =>
   value === undefined ? said('missing') : issueSaid(issue);
 
 /**
- * The edit of a record, if its row says anything new, or what is wrong with what that says. Only what differs is looked
- * at: records of long ago may hold what would not be let in today.
- * @param type of an edit, whose fields are called as the record's
+ * Returns an edit if the row differs from the record, or else its validation issues. Only changed fields are
+ * validated, since old records may exceed today's input limits.
+ * @param type an edit command whose fields have the same names as the record's
  */
 export function edited(
   type: CommandType,
@@ -33,7 +33,7 @@ export function edited(
     }));
     return { asks: [], flaws };
   }
-  // `pla` and `PLA` were different, and are no longer.
+  // Normalisation may have removed a difference, such as `pla` versus `PLA`.
   const left = Object.entries(parsed.data).filter(differs);
   return { asks: left.length === 0 ? [] : [{ ...Object.fromEntries(left), type, id }], flaws: [] };
 }

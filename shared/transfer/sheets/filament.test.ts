@@ -1,10 +1,9 @@
-/** What a file of products does to a shop, and what it is told if it cannot. */
 import { describe, expect, it } from 'vitest';
 import { bringIn, planCsv } from '../testing/bring-in.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
-describe('filament', () => {
-  it('is made where its id is new or missing, and edited where it is known', () => {
+describe("filament CSV import", () => {
+  it("creates rows with a new or missing id and edits the others", () => {
     const csv =
       'ID,Maker,Material,Colour,Price\nF1,eSun,pla,Red,19.9\nF2,,PETG,Blue,\nF9,x,asa,White,\n,y,PLA,Black,5\n';
     const plan = planCsv('filament', csv, shop());
@@ -25,7 +24,7 @@ describe('filament', () => {
     expect(plan.commands[2]).not.toHaveProperty('id');
   });
 
-  it('knows columns by other names, in any case, with a unit or without, and lists those that it ignores', () => {
+  it("matches header aliases in any case and lists ignored columns", () => {
     const csv = 'BRAND ; type; Color ;remaining_g;Density (g/cm3)\nx;PLA;Green;1;1,24\n';
     const plan = planCsv('filament', csv, shop());
     expect(plan.ignored).toEqual(['remaining_g']);
@@ -34,12 +33,12 @@ describe('filament', () => {
     ]);
   });
 
-  it('takes formulas for the texts that they are', () => {
+  it("treats formulas as plain text", () => {
     const csv = `ID,Material,Colour,Note\nF9,PLA,White,=cmd|' /C calc'!A0\n`;
     expect(commands('filament', csv)).toMatchObject([{ note: "=cmd|' /C calc'!A0" }]);
   });
 
-  it('is retired and restored, with whatever else a row says', () => {
+  it("retires and restores a filament along with other edits", () => {
     const here = shop();
     bringIn('filament', 'ID,Retired,Note\nF2,yes,gone\n', here);
     expect(here.filaments.get('F2')).toMatchObject({ retired: true, note: 'gone' });
@@ -48,19 +47,19 @@ describe('filament', () => {
     expect(errors('filament', 'ID,Retired\nF1,yes\n')).toEqual([error(2, null, 'still has spools')]);
   });
 
-  it('keeps its material', () => {
+  it("rejects a change of material", () => {
     expect(errors('filament', 'ID,Material\nF1,ABS\n')).toEqual([
       error(2, 'Material', 'is PLA and cannot be changed'),
     ]);
   });
 
-  it('that is twice in the file is told by the line where it is first', () => {
+  it("reports a duplicate with the line of its first occurrence", () => {
     expect(errors('filament', 'Maker,Material,Colour\nX,PLA,Mint\nx,pla,mint\n')).toEqual([
       error(3, 'Colour', 'this filament already appears on line 2'),
     ]);
   });
 
-  it('with semicolons has decimal commas: a point before three digits is doubted', () => {
+  it("rejects a point before three digits as ambiguous in a semicolon file", () => {
     const csv = (price: string) => `Material;Colour;Price\nPLA;Green;${price}\n`;
     expect(commands('filament', csv('24,99'))).toMatchObject([{ priceCents: 2_499 }]);
     expect(commands('filament', csv('24.99'))).toMatchObject([{ priceCents: 2_499 }]);
@@ -83,13 +82,13 @@ describe('filament', () => {
     ['Retired', 'perhaps', 'must be yes or no'],
     ['Colour', '', 'is missing'],
     ['Note', 'a\u0007b', 'control characters'],
-  ])('is refused with %s %j', (header, cell, words) => {
+  ])("rejects %s %j", (header, cell, words) => {
     const csv =
       header === 'Colour' ? 'Material,Colour\nPLA,\n' : `Material,Colour,${header}\nPLA,Green,${cell}\n`;
     expect(errors('filament', csv)).toEqual([error(2, header, words)]);
   });
 
-  it('takes a decimal comma where it can mean nothing else', () => {
+  it("accepts an unambiguous decimal comma", () => {
     const price = (csv: string) => commands('filament', csv)[0];
     expect(price('ID,Price\nF1,"19,9"\n')).toMatchObject({ priceCents: 1_990 });
     expect(price('ID;Density\nF1;1,240\n')).toMatchObject({ densityMgPerCm3: 1_240 });

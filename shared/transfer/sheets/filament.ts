@@ -1,17 +1,17 @@
-/** Filament as a sheet: what one can buy. A filament's material is its own for good: only the rest can be edited. */
+/** The filament sheet. A filament's material cannot be edited. */
 import { said } from '../../contract/file-flaws.ts';
 import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
 import { edited } from './edited.ts';
 import { columnsFor, type Flaw, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
 
-/** ID, Maker, Material, Colour and what else is known of a product; `Spools` and `Created` are not read. */
+/** The Spools and Created columns are export-only. */
 export const filamentSheet: Sheet = {
   table: 'filaments',
   columns: columnsFor(filamentFields),
   needs: [['id'], ['material', 'colour']],
   rows: ({ filaments }) => inIdOrder(filaments),
-  // Two products may be equal where one of them is retired: that has to be so before the other comes.
+  // A retired filament may duplicate an active one, but it must be created and retired first.
   isFirst: ({ retired }) => retired === true,
   plan(given, { filaments }): RowPlan {
     const { id, material, retired } = given as Partial<Filament>;
@@ -30,7 +30,7 @@ export const filamentSheet: Sheet = {
     return {
       flaws,
       create: null,
-      // A retired product's name is free to change: so it is edited while it is.
+      // Edit while the filament is retired, when its name cannot conflict.
       after: (id) => [
         ...(retired === true && !filament.retired ? [{ type: 'filament.retire', id } as const] : []),
         ...edit.asks,

@@ -1,4 +1,4 @@
-/** The tables that can be written as CSV and read again. */
+/** The tables that support CSV export and import. */
 import type { SheetName } from '../../contract/files.ts';
 import { filamentSheet } from './filament.ts';
 import { jobSheet } from './jobs.ts';
@@ -6,7 +6,7 @@ import { printerSheet } from './printers.ts';
 import type { Sheet } from './sheet.ts';
 import { spoolSheet } from './spools.ts';
 
-/** In the order in which they have to be brought in: what others name first. */
+/** In import order: referenced tables come first. */
 export const SHEETS = {
   filament: filamentSheet,
   printers: printerSheet,

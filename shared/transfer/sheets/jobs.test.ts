@@ -1,10 +1,9 @@
-/** What a file of orders does to a shop, and what it is told if it cannot. */
 import { describe, expect, it } from 'vitest';
 import { planCsv } from '../testing/bring-in.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
-describe('jobs', () => {
-  it('are made to wait, held if they were, and edited while they are open', () => {
+describe("job CSV import", () => {
+  it("creates queued jobs, preserves holds and edits open jobs", () => {
     const csv =
       'ID,File,Weight (g),Material,Due,On hold\nJ1,a.gcode,100,,2026-01-31,\nJ9,c.gcode,12.5,pla,2026-01-31T09:05:00+01:00,yes\n';
     expect(commands('jobs', csv)).toMatchObject([
@@ -14,12 +13,12 @@ describe('jobs', () => {
     ]);
   });
 
-  it('that are half done are ordered for the copies that are left', () => {
+  it("creates only the remaining copies of a partly finished job", () => {
     const csv = 'ID,File,Weight,Spool,Copies,Copies done,Status\nJ9,c,1,S1,5,2,Running\n';
     expect(commands('jobs', csv)).toMatchObject([{ type: 'job.create', copies: 3 }]);
   });
 
-  it('that are over elsewhere are left out, which is told, and the others come', () => {
+  it("skips unknown finished jobs with a warning and imports the rest", () => {
     const csv = 'ID,File,Weight,Material,Status\nJ8,b,1,PLA,done\nJ9,c,1,PLA,queued\n';
     const { warnings, creates, same } = planCsv('jobs', csv, shop());
     expect(warnings).toMatchObject([
@@ -28,7 +27,7 @@ describe('jobs', () => {
     expect([creates, same]).toEqual([[{ line: 3, id: 'J9', generated: false }], []]);
   });
 
-  it('that are over are left alone, but for their words', () => {
+  it("edits only the descriptions of finished jobs", () => {
     expect(planCsv('jobs', 'ID,Status,Copies\nJ2,Cancelled,1\n', shop()).same).toEqual([
       { line: 2, id: 'J2' },
     ]);
@@ -40,17 +39,17 @@ describe('jobs', () => {
 
   it.each<[string, string, ReturnType<typeof error>]>([
     [
-      'to be cancelled',
+      'changed to Cancelled',
       'ID,Status\nJ1,Cancelled\n',
       error(2, 'Status', 'cannot be finished or cancelled by CSV'),
     ],
     [
-      'with a status that is none',
+      'with an unknown status',
       'ID,Status\nJ1,Lost\n',
       error(2, 'Status', 'Queued, Running, Done, Cancelled'),
     ],
     [
-      'of which nothing is left',
+      'with no remaining copies',
       'ID,File,Weight,Copies,Done\nJ9,c,1,2,2\n',
       error(2, 'Copies done', 'nothing left'),
     ],
@@ -58,16 +57,16 @@ describe('jobs', () => {
     ['with 1e9 copies', 'ID,Copies\nJ1,1e9\n', error(2, 'Copies', 'is not a number')],
     ['with a billion copies', 'ID,Copies\nJ1,1000000000\n', error(2, 'Copies', 'at most 10000')],
     [
-      'that ask for more than there is',
+      'that need more filament than is available',
       'File,Weight,Spool\nc,301,S1\n',
       error(2, 'Weight (g)', 'Spool S1 has only 300 g'),
     ],
-    ['that ask for nothing', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
+    ['without a spool or material', 'File,Weight\nc,1\n', error(2, 'Material', 'a spool or a material')],
     ['without a file', 'File,Weight,Spool\n,1,S1\n', error(2, 'File', 'is missing')],
     ['without a weight', 'File,Weight,Spool\nc,,S1\n', error(2, 'Weight (g)', 'is missing')],
-  ])('are refused %s', (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
+  ])("rejects jobs %s", (_name, csv, expected) => expect(errors('jobs', csv)).toEqual([expected]));
 
-  it('are counted together: the second finds what the first left', () => {
+  it("counts the reservations of earlier rows", () => {
     const csv = 'File,Weight,Spool\na,200,S1\nb,200,S1\n';
     expect(errors('jobs', csv)).toEqual([error(3, 'Weight (g)', '100 g available')]);
   });

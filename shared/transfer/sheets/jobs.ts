@@ -1,7 +1,7 @@
 /**
- * Jobs as a sheet. Everything is written; bringing a file in only makes jobs that wait, and edits jobs that are open.
- * Jobs that are over and not known here are left out: what they took was booked where they ended. Of a job that is half
- * done and new here, the copies that are left are ordered. Finishing and cancelling is no matter of files either.
+ * The jobs sheet. Exports include all jobs, but imports only create queued jobs and edit existing ones; they
+ * cannot finish or cancel a job. Unknown finished jobs are skipped, because their usage was already deducted.
+ * A new, partly finished job is created with its remaining copies.
  */
 import { said } from '../../contract/file-flaws.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
@@ -21,9 +21,9 @@ function* rows(shop: State, past: boolean): Generator<Job> {
 }
 
 /**
- * A job that was printing may name a spool that has run out and was thrown away since. Nothing can be ordered from
- * that: its own material will do, or else one like the spool, as when its print fails (`failJob`).
- * @returns what it asks for instead, and the words for that; null for every other row
+ * A running job may be assigned to a spool that has since been retired, which a new job cannot use. Falls
+ * back to the row's material, or else the spool's, as `failJob` does.
+ * @returns the replacement and a warning, or null if the row needs none
  */
 function insteadOfSpool(row: Partial<Job>, { spools, filaments }: State) {
   const spool = row.status === 'Running' && row.spool ? spools.get(row.spool) : undefined;
@@ -49,7 +49,7 @@ function planNew(given: Partial<Job>): RowPlan {
   return { flaws, create: { ...given, type: 'job.create', copies: left }, after };
 }
 
-/** ID, File, Weight, what it asks for, …; Copies printing, Failed prints, Created and Completed are not read. */
+/** The Copies printing, Failed prints, Created and Completed columns are export-only. */
 export const jobSheet: Sheet = {
   table: 'jobs',
   columns: columnsFor(jobFields),
@@ -63,7 +63,7 @@ export const jobSheet: Sheet = {
       return instead === null
         ? planNew(row)
         : { ...planNew({ ...row, ...instead.source }), warning: instead.warning };
-    // The same file again: the job asks for that already.
+    // A repeated import: the job already has the replacement.
     const isAsked = instead !== null && isSameSource(job, { ...job, ...instead.source });
     const edit = edited('job.edit', isAsked ? { ...row, ...instead.source } : row, job);
     const flaws: Flaw[] = [...edit.flaws];

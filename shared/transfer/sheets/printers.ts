@@ -1,4 +1,4 @@
-/** Printers as a sheet. What is on a plate and which spools are loaded is told, and not read: see the spools' sheet. */
+/** The printers sheet. Plate state and loaded spools are export-only; the spools sheet loads spools. */
 import { z } from 'zod';
 import { managed } from '../../domain/fields.ts';
 import type { Printer } from '../../domain/model.ts';
@@ -11,7 +11,7 @@ import { MATERIALS } from '../../domain/model.ts';
 type PrinterRow = Printer & Readonly<{ maintenance: boolean; spools: readonly string[] }>;
 
 const USUAL: ReadonlySet<string> = new Set(MATERIALS);
-/** `PLA, PETG` are two where both are usual ones: a material may be any word, and have a comma in it. */
+/** Splits `PLA, PETG` only if every part is a known material, since a custom name may contain a comma. */
 const materials: Codec<readonly string[]> = {
   ...list(text),
   read: (cell, delimiter) => {
@@ -32,7 +32,7 @@ const rowOf = (printer: Printer): PrinterRow => ({
   spools: printer.loaded.map((spool) => spool ?? '–'),
 });
 
-/** ID, Maker, Model, volume, nozzles, slots, …; State, Loaded, Open jobs and Created are not read. */
+/** The State, Loaded, Open jobs and Created columns are export-only. */
 export const printerSheet: Sheet = {
   table: 'printers',
   columns,

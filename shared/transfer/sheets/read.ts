@@ -1,15 +1,15 @@
-/** What the rows of a file say: its header is matched to a sheet's columns, and each cell is read by its column. */
+/** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
 import { type Said, said } from '../../contract/file-flaws.ts';
 import { type CsvFault, type CsvPlace, type CsvRow, meant } from '../csv.ts';
 import type { Read } from './codecs.ts';
 import type { Column, Fields, Sheet } from './sheet.ts';
 
 /**
- * `column`: the header of the cell that is wrong, or its place in the line where it has none; null for the whole row.
- * `character`: where in the line that cell begins, from 1, for editors.
+ * `column` is the invalid cell's header, its offset in the line if it has none, or null for the whole row.
+ * `character` is the cell's 1-based offset, for text editors.
  */
 export type LineError = Readonly<{ line: number; column: string | null; character: number }> & Said;
-/** What a row says. `place`: where the cell of a field begins, or the row where it has none. */
+/** A parsed row. `place` returns the start of a field's cell, or of the row if it has none. */
 export type Row = Readonly<{ line: number; given: Fields; place: (field: string | null) => CsvPlace }>;
 export type SheetItem =
   | Readonly<{ kind: 'ignored'; headers: readonly string[] }>
@@ -17,9 +17,9 @@ export type SheetItem =
   | Readonly<{ kind: 'blank' }>
   | Readonly<{ kind: 'error'; error: LineError }>;
 
-/** More than any table has that people made: finding out what they are costs their square. */
+/** More than any real table has. Checking the header takes quadratic time. */
 export const MAX_COLUMNS = 200;
-/** More than any field of a record may have. */
+/** Longer than any valid field. */
 const MAX_CELL = 16_384;
 
 const plain = (header: string) => meant(header).trim().replace(/\s+/g, ' ');
@@ -33,7 +33,7 @@ function columnFor({ columns }: Sheet, header: string): Column | undefined {
   );
 }
 
-/** How many of a sheet's columns a header names, and whether these are enough to bring anything in. */
+/** Counts the sheet's columns in a header and checks whether they suffice for an import. */
 export function knows(sheet: Sheet, header: readonly string[]): Readonly<{ count: number; enough: boolean }> {
   const fields = new Set(header.map((name) => columnFor(sheet, name)?.field));
   fields.delete(undefined);
@@ -44,9 +44,9 @@ export function knows(sheet: Sheet, header: readonly string[]): Readonly<{ count
 }
 
 /**
- * First which headers are ignored, then for each row what it says, or what is wrong with it. After an error in the
- * header nothing comes. Rows of nothing but blanks are left out; a cell that a short row lacks says nothing.
- * @param rows as `parseCsv` gives them
+ * Yields the ignored headers, then each row's values or errors. Stops after a header error. Blank rows have
+ * no values, and cells missing from a short row are left unset.
+ * @param rows from `parseCsv`
  */
 export function* readSheet(sheet: Sheet, rows: Iterable<CsvRow | CsvFault>): Generator<SheetItem, undefined> {
   let columns: readonly (Column | undefined)[] | null = null;

@@ -1,7 +1,6 @@
-/** Which field of a row a rule's refusal is about. */
 import type { Refusal } from '../../domain/answers.ts';
 
-/** The name of the field, or null where it is about the row as a whole. */
+/** Returns the field that a refusal concerns, or null for the whole row. */
 export function refusedField(refusal: Refusal): string | null {
   switch (refusal.code) {
     case 'duplicateId':

@@ -1,4 +1,4 @@
-/** What a sheet is: a table of records as rows of cells, out and in. */
+/** A sheet defines how one table is exported to and imported from CSV. */
 import type { Said } from '../../contract/file-flaws.ts';
 import type { CommandType } from '../../domain/commands.ts';
 import type { FieldMap, RecordOf } from '../../domain/fields.ts';
@@ -7,34 +7,33 @@ import type { Id } from '../../domain/text.ts';
 import type { Delimiter } from '../csv.ts';
 import { type Codec, codecFor, type Read } from './codecs.ts';
 
-/** A row's values by field: all of them where it is written; those that a file says where it was read. */
+/** A row's values by field: all of them on export, and those present in the file on import. */
 export type Fields = Readonly<Record<string, unknown>>;
-/** A command that is not checked yet. */
 export type Ask = Readonly<{ type: CommandType } & Record<string, unknown>>;
-/** What is wrong with a row; `field` is null where that is not one cell. */
+/** A problem with a row. `field` is null if it is not specific to one cell. */
 export type Flaw = Readonly<{ field: string | null }> & Said;
 
-/** What it takes to make a record as its row says. */
+/** The commands that make a record match its row. */
 export type RowPlan = Readonly<{
   flaws: readonly Flaw[];
-  /** Why the row is left out, where that is no mistake. */
+  /** If set, the row is skipped with this warning. */
   leave?: Flaw;
-  /** What comes in otherwise than the row says. */
+  /** Describes how the imported record differs from the row. */
   warning?: Flaw;
-  /** For a record that is not there yet; `before` and `after` it, what its id has to be known for. */
+  /** Creates the record if it is new. `before` runs ahead of it, and `after` once the id is known. */
   create: Ask | null;
   before?: readonly Ask[];
   after: (id: Id) => readonly Ask[];
-  /** What can only be done once every other row had its turn. */
+  /** Commands deferred until all rows have been processed. */
   last?: (id: Id) => readonly Ask[];
 }>;
 
 export type Column = Readonly<{
   field: string;
   header: string;
-  /** What else the header may be called, in small letters. */
+  /** Alternative headers, in lower case. */
   aliases: readonly string[];
-  /** Kept up by the shop itself: written for people, never read. */
+  /** Maintained by the shop: exported, but ignored on import. */
   computed: boolean;
   write: (row: Fields) => string;
   read: (cell: string, delimiter: Delimiter) => Read<unknown>;
@@ -43,13 +42,19 @@ export type Column = Readonly<{
 export type Sheet = Readonly<{
   table: 'filaments' | 'spools' | 'printers' | 'jobs';
   columns: readonly Column[];
-  /** A file has all columns of at least one of these. */
+  /** A file must have all the columns of at least one of these sets. */
   needs: readonly (readonly string[])[];
-  /** The rows to write, in order. @param past with what is in the archive, if there is one for this table */
+  /**
+   * The rows to export, in order.
+   * @param includeArchived adds the table's archive, if it has one
+   */
   rows: (shop: State, past: boolean) => Iterable<Fields>;
-  /** Whether a row of a new record has to come before the others. */
+  /** Whether a new record must be imported before the others. */
   isFirst?: (given: Fields) => boolean;
-  /** @param given what the file says of a record @param shop as it is once the rows before were brought in */
+  /**
+   * @param given the row's values
+   * @param shop the state after importing the previous rows
+   */
   plan: (given: Fields, shop: State) => RowPlan;
 }>;
 
@@ -87,6 +92,6 @@ export function withColumnsAfter(
 }
 
 const byId = (one: Readonly<{ id: Id }>, other: Readonly<{ id: Id }>) => (one.id < other.id ? -1 : 1);
-/** Records in the order of their ids: the same on every workstation. */
+/** Sorts records by id, so that every workstation exports the same order. */
 export const inIdOrder = <E extends Readonly<{ id: Id }>>(table: ReadonlyMap<Id, E>): E[] =>
   [...table.values()].sort(byId);

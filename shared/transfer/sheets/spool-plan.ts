@@ -1,7 +1,7 @@
 /**
- * What it takes to make a spool as its row says. A spool names its filament by id, or by maker, material and colour;
- * which filament it is of, and how much it once held, are its own for good. A retired spool is in no printer, whatever
- * its row says of that: so that `Retired` can be set to yes without emptying other cells.
+ * Plans the commands that make a spool match its row. The filament is given by id, or by maker, material and
+ * colour. The filament and total weight cannot be changed. A retired spool's printer and slot are ignored, so
+ * users can set `Retired` without clearing other cells.
  */
 import { MaterialName } from '../../domain/filaments/schema.ts';
 import type { Filament, Spool, State } from '../../domain/model.ts';
@@ -11,7 +11,7 @@ import { productName } from '../../contract/words.ts';
 import { edited } from './edited.ts';
 import type { Ask, Fields, Flaw, RowPlan } from './sheet.ts';
 
-/** A spool with the name of its product. */
+/** A spool with its filament's maker, material and colour. */
 export type SpoolRow = Spool & Pick<Filament, 'maker' | 'material' | 'colour'>;
 
 type Given = Partial<SpoolRow>;
@@ -22,7 +22,7 @@ export function planSpool(given: Fields, shop: State): RowPlan {
   return spool === undefined ? planNew(row, shop) : planKnown(row, spool, shop);
 }
 
-/** What is wrong with the words for a product beside a filament's id. */
+/** Checks that the row's maker, material and colour match its filament id. */
 function productFlaws({ maker, material, colour }: Given, filament: Filament): readonly Flaw[] {
   const says = (field: string): Flaw => ({
     field,
@@ -36,7 +36,7 @@ function productFlaws({ maker, material, colour }: Given, filament: Filament): r
 
 type Place = Readonly<{ printer: string | null; slot: number | null; location: string }>;
 
-/** Where a spool should be, if the row says anything of that. */
+/** The spool's target position, or null if the row does not specify one. */
 function placeOf(row: Given, spool: Spool | null, flaws: Flaw[]): Place | null {
   const { printer = spool?.printer ?? null, slot = null } = row;
   if (row.retired === true) {
@@ -67,7 +67,7 @@ function planNew(row: Given, { filaments }: State): RowPlan {
     for (const field of ['material', 'colour'] as const)
       if (row[field] === undefined) flaws.push({ field, ...said('missing') });
   const place = placeOf(row, null, flaws);
-  // The rules want a product that is on offer; of one that is not, only spools that are retired as well can come.
+  // Creating a spool needs an active filament. For a retired spool, restore its retired filament temporarily.
   const bracket = retired && named?.retired === true;
   const create: Ask = {
     ...row,
@@ -103,8 +103,8 @@ function planKnown(row: Given, spool: Spool, { filaments }: State): RowPlan {
   const moves =
     place !== null &&
     (place.printer !== spool.printer || place.slot !== spool.slot || place.location !== spool.location);
-  // Spools may change places with each other: all are taken out before the first is put in. One that is printing
-  // can only go on to another slot of its printer, and is left where it is until then.
+  // Unload all spools before loading any, so that they can swap slots. A printing spool can only change slots
+  // within its printer, so it stays loaded until then.
   const outFirst = moves && (place.printer === null || (spool.printer !== null && spool.printingMg === 0));
   return {
     flaws,

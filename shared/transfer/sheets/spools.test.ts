@@ -1,4 +1,3 @@
-/** What a file of reels does to a shop, and what it is told if it cannot. */
 import { describe, expect, it } from 'vitest';
 import { bringIn, planCsv } from '../testing/bring-in.ts';
 import { shopOf } from '../testing/shops.ts';
@@ -13,8 +12,8 @@ const started = () =>
     { type: 'job.start', id: 'J1' },
   ]);
 
-describe('spools', () => {
-  it('are of a filament by id or by its words, full if nothing else is said', () => {
+describe("spool CSV import", () => {
+  it("finds the filament by id or name and defaults to a full spool", () => {
     const csv =
       'Filament,Maker,Material,Colour,Total (g)\nF2,,,,750\n,eSun,pla,red,1000\n,new,ASA,Grey,1000.5\n';
     const here = shop();
@@ -28,7 +27,7 @@ describe('spools', () => {
     expect(here.spools.get('S-0003')).toMatchObject({ filament: 'F-0001', remainingMg: 1_000_500 });
   });
 
-  it('are edited, weighed, moved and retired until they are as their row', () => {
+  it("edits, weighs, moves and retires spools to match their rows", () => {
     const csv =
       'ID,Remaining (g),Printer,Slot,Location,Lot,Retired\nS1,400,,,Box,L-1,no\nS2,500,,,,,yes\nS3,500,P2,,,,no\n';
     expect(commands('spools', csv)).toMatchObject([
@@ -40,19 +39,19 @@ describe('spools', () => {
     ]);
   });
 
-  it('can change places with each other', () => {
+  it("swaps the slots of two spools", () => {
     const here = shop();
     expect(bringIn('spools', 'ID,Printer,Slot\nS1,P1,2\nS2,P1,1\n', here).errors).toEqual([]);
     expect(here.printers.get('P1')?.loaded).toEqual(['S2', 'S1']);
   });
 
-  it('that are printing stay in their printer', () => {
+  it("refuses to unload a spool that is printing", () => {
     expect(planCsv('spools', 'ID,Location,Printer\nS1,Box,\n', started()).errors).toEqual([
       error(2, 'Printer', 'printing now'),
     ]);
   });
 
-  it('take the ids that a file names before any is generated', () => {
+  it("assigns explicit ids before generating any", () => {
     const csv = 'ID,Filament,Total (g)\n,F1,1\nS-0001,F1,2\n,F1,3\n';
     expect(planCsv('spools', csv, shop())).toMatchObject({
       creates: [
@@ -64,7 +63,7 @@ describe('spools', () => {
     });
   });
 
-  it('are put into a slot with an id that is fixed before, if it was left open', () => {
+  it("pins the generated id of a spool that is then loaded", () => {
     const csv = 'Filament,Total (g),Printer\nF2,1000,P2\n';
     expect(commands('spools', csv)).toMatchObject([
       { type: 'spool.create', id: 'S-0001' },
@@ -72,7 +71,7 @@ describe('spools', () => {
     ]);
   });
 
-  it('that are retired can come of a filament that is', () => {
+  it("allows a retired filament only for retired spools", () => {
     const here = shop();
     bringIn('filament', 'ID,Retired\nF2,yes\n', here);
     expect(bringIn('spools', 'ID,Filament,Total (g),Retired\nS9,F2,1000,yes\n', here).errors).toEqual([]);
@@ -83,25 +82,25 @@ describe('spools', () => {
   });
 
   it.each<[string, string, ReturnType<typeof error>]>([
-    ['another filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot be changed')],
-    ['other words for it', 'ID,Filament,Colour\nS1,F1,Blue\n', error(2, 'Colour', 'F1 is eSun PLA Red')],
-    ['another total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
-    ['more than it holds', 'ID,Remaining\nS1,1000.001\n', error(2, 'Remaining (g)', 'initial weight')],
-    ['less than nothing', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
+    ['a changed filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot be changed')],
+    ['a colour that does not match its filament', 'ID,Filament,Colour\nS1,F1,Blue\n', error(2, 'Colour', 'F1 is eSun PLA Red')],
+    ['a changed total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
+    ['more remaining than the total', 'ID,Remaining\nS1,1000.001\n', error(2, 'Remaining (g)', 'initial weight')],
+    ['a negative weight', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
     [
-      'a place beside its printer',
+      'both a printer and a location',
       'ID,Printer,Location\nS1,P1,Box\n',
       error(2, 'Location', 'is loaded in P1'),
     ],
     ['a slot without a printer', 'ID,Slot\nS3,1\n', error(2, 'Slot', 'requires a printer')],
-    ['a slot that is taken', 'ID,Printer,Slot\nS3,P1,1\n', error(2, 'Slot', 'holds S1')],
-    ['a slot that is none', 'ID,Printer,Slot\nS3,P1,9\n', error(2, 'Slot', 'has 2 slots')],
-    ['a printer that is none', 'ID,Printer\nS3,P9\n', error(2, 'Printer', 'no printer P9')],
-    ['a filament that is none', 'Filament,Total\nF9,1\n', error(2, 'Filament', 'no filament F9')],
+    ['an occupied slot', 'ID,Printer,Slot\nS3,P1,1\n', error(2, 'Slot', 'holds S1')],
+    ['a nonexistent slot', 'ID,Printer,Slot\nS3,P1,9\n', error(2, 'Slot', 'has 2 slots')],
+    ['an unknown printer', 'ID,Printer\nS3,P9\n', error(2, 'Printer', 'no printer P9')],
+    ['an unknown filament', 'Filament,Total\nF9,1\n', error(2, 'Filament', 'no filament F9')],
     ['no weight', 'Filament\nF1\n', error(2, 'Total (g)', 'is missing')],
     ['no product', 'Material,Colour,Total\nPLA,,1\n', error(2, 'Colour', 'is missing')],
-    ['no such day', 'ID,Opened\nS1,2026-02-30\n', error(2, 'Opened (UTC)', 'must be a date')],
-  ])('are refused with %s', (_name, csv, expected) => {
+    ['an invalid date', 'ID,Opened\nS1,2026-02-30\n', error(2, 'Opened (UTC)', 'must be a date')],
+  ])("rejects a row with %s", (_name, csv, expected) => {
     const [first] = errors('spools', csv);
     expect(first).toEqual(expected);
   });

@@ -1,4 +1,4 @@
-/** Spools as a sheet: columns and rows. What it takes to bring one in: `spool-plan.ts`. */
+/** The spools sheet. Its import logic is in `spool-plan.ts`. */
 import { filamentFields } from '../../domain/filaments/schema.ts';
 import type { Shop, Spool } from '../../domain/model.ts';
 import { spoolFields } from '../../domain/spools/schema.ts';
@@ -19,7 +19,7 @@ function rowOf(spool: Spool, { filaments }: Shop): SpoolRow {
   return { ...spool, maker, material, colour };
 }
 
-/** ID, Filament or Maker, Material and Colour, Total, Remaining, where it is, …; Reserved and Created are not read. */
+/** The Reserved and Created columns are export-only. */
 export const spoolSheet: Sheet = {
   table: 'spools',
   columns,

@@ -1,12 +1,11 @@
-/** A table of a shop as CSV. */
 import type { State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import type { Sheet } from './sheet.ts';
 
 /**
- * The lines of a file with everything that the sheet knows of a shop, its header first.
- * @param past with what is in the archive (jobs)
- * @param mark begins with a byte order mark
+ * Yields the lines of a sheet's CSV export, starting with the header.
+ * @param past includes archived jobs
+ * @param mark starts with a byte order mark
  */
 export function* writeSheet(
   sheet: Sheet,

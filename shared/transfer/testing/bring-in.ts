@@ -1,4 +1,4 @@
-/** Files into shops, for tests. */
+/** CSV import and export helpers for tests. */
 import type { SheetName } from '../../contract/files.ts';
 import { apply } from '../../domain/apply.ts';
 import type { Command } from '../../domain/commands.ts';
@@ -17,7 +17,7 @@ export const planCsv = (name: SheetName, csv: string, shop: State): ImportPlan =
 export const csvOf = (name: SheetName, shop: State, past = false): string =>
   [...writeSheet(SHEETS[name], shop, { past })].join('');
 
-/** Sends commands; all have to go through, as a dry run said. */
+/** Applies planned commands, throwing if one is refused. */
 export function send(commands: readonly Command[], shop: Tables): void {
   for (const [n, command] of commands.entries()) {
     const { answer, changes, filings } = apply(shop, command, metaOf(10_000 + n));
@@ -26,7 +26,7 @@ export function send(commands: readonly Command[], shop: Tables): void {
   }
 }
 
-/** Plans, and sends if nothing is wrong. */
+/** Plans an import and applies it if there are no errors. */
 export function bringIn(name: SheetName, csv: string, shop: Tables): ImportPlan {
   const plan = planCsv(name, csv, shop);
   send(plan.commands, shop);

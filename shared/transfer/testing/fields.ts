@@ -1,8 +1,8 @@
-/** Values of fields, among them whatever is hard on files: for tests. */
+/** Generators for field values, including awkward ones. */
 import fc from 'fast-check';
 
 export const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: null });
-/** Texts that CSV, spreadsheets, lists and UTF-16 could stumble over. */
+/** Strings that are awkward for CSV, spreadsheets, list cells or UTF-16. */
 export const nasty = fc.constantFrom(
   ...[
     '',

@@ -1,4 +1,4 @@
-/** Shops with everything in them that a file has to carry: for tests. */
+/** Generates shops that exercise every exported field. */
 import fc from 'fast-check';
 import { apply } from '../../domain/apply.ts';
 import { type CommandInput, CommandSchema } from '../../domain/commands.ts';
@@ -6,7 +6,7 @@ import { Tables } from '../../domain/tables.ts';
 import { metaOf } from '../../domain/testing/meta.ts';
 import { details, material, maybe, mg, named, nasty, ofJob, ofPrinter, ofSpool } from './fields.ts';
 
-/** Plays commands on an empty shop; those that are refused change nothing. */
+/** Applies commands to an empty shop, ignoring refusals. */
 export function shopOf(inputs: readonly CommandInput[]): Tables {
   const shop = new Tables();
   for (const [n, input] of inputs.entries()) {
@@ -79,7 +79,7 @@ const step: fc.Arbitrary<CommandInput> = fc.oneof(
   fc.record({ type: type('job.cancel'), id: job }),
 );
 
-/** A job of several copies, some of which are printed or being printed. */
+/** A job with several copies, some finished or printing. */
 const halfDone: fc.Arbitrary<readonly CommandInput[]> = fc
   .tuple(job, fc.constantFrom('S-0001', 'S-0002'), fc.record(ofJob), fc.subarray([1, 2, 3, 4]))
   .map(([id, spool, order, events]) => {
@@ -95,7 +95,7 @@ const halfDone: fc.Arbitrary<readonly CommandInput[]> = fc
     ];
   });
 
-/** A shop after a day on which much was refused. */
+/** Shops built from random commands, many of which are refused. */
 export const shops: fc.Arbitrary<Tables> = fc
   .tuple(
     fc.tuple(addPrinter, addFilament, addFilament, addSpool, addSpool),

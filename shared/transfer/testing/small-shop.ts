@@ -1,10 +1,10 @@
-/** A small shop, and what a file does to it: for tests. */
+/** A small fixture shop and helpers for planning imports into it. */
 import { expect } from 'vitest';
 import type { SheetName } from '../../contract/files.ts';
 import { planCsv } from './bring-in.ts';
 import { shopOf } from './shops.ts';
 
-/** Two printers, three spools, a job that waits and one that is over. */
+/** Two printers, three spools, one queued job and one cancelled job. */
 export const shop = () =>
   shopOf([
     { type: 'printer.create', id: 'P1', maker: 'Prusa', model: 'XL', slots: 2, nozzlesUm: [400] },
@@ -22,13 +22,13 @@ export const shop = () =>
     { type: 'job.cancel', id: 'J2' },
   ]);
 
-/** What a file would have done to it, as nothing is wrong with it. */
+/** Returns the planned commands, asserting that there are no errors. */
 export const commands = (name: SheetName, csv: string) => {
   const { commands, errors } = planCsv(name, csv, shop());
   expect(errors).toEqual([]);
   return commands;
 };
-/** What is wrong with a file, which then does nothing. */
+/** Returns the errors, asserting that no commands are planned. */
 export const errors = (name: SheetName, csv: string) => {
   const plan = planCsv(name, csv, shop());
   expect(plan.commands).toEqual([]);

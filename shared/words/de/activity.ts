@@ -60,7 +60,7 @@ export const activity: Translation<typeof english> = {
     changes: '{{number}} Änderungen auf einmal gemacht',
     entries: 'Einträge {{first}} bis {{last}}',
   },
-  // After “Ada hat”, and by themselves: so each begins with what it is about, and ends in its participle.
+  // Used both after “Ada hat” and alone, so each starts with its object and ends with the participle.
   deeds: {
     added: {
       filaments: 'Filament {{id}} hinzugefügt',

@@ -1,4 +1,4 @@
-/** German, area by area. */
+/** The German catalogue. */
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { desktop } from './desktop.ts';

@@ -1,7 +1,7 @@
-/** What can be done from the palette, by keys, from the menu and the tray. */
+/** The command palette, keyboard shortcuts, app menu and tray. */
 export const actions = {
   palette: 'Commands',
-  /** What each does (`shared/contract/actions.ts`); an ellipsis where it asks for more. */
+  /** Labels for `shared/contract/actions.ts`. An ellipsis means that the action asks for more input. */
   names: {
     palette: 'Commands…',
     shortcuts: 'Keyboard shortcuts',
@@ -74,7 +74,7 @@ export const actions = {
     zoomOut: 'Zoom out',
     fullScreen: 'Full screen',
     devTools: 'Developer tools',
-    /** What only macOS has. */
+    /** macOS only. */
     services: 'Services',
     hide: 'Hide PrintRaft',
     hideOthers: 'Hide others',

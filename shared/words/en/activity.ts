@@ -1,4 +1,4 @@
-/** What somebody did, and the screen that lists it. */
+/** Activity descriptions and the Activity screen. */
 export const activity = {
   title: 'Activity',
   entries_one: '1 entry',
@@ -35,19 +35,19 @@ export const activity = {
   takeBack: 'Undo entry {{id}}',
   undo: 'Undo',
   undoAll: 'Undo all',
-  /** What `undoAll` does, for whoever asks. */
+  /** Explains what `undoAll` does. */
   takeBackAll: 'Undo entries {{first}} to {{last}}. Anything they added will be retired or cancelled.',
   who: { somebody: 'Someone', at: 'Someone at {{workstation}}' },
-  /** A deed with who did it. `row` is the same, each part drawn by itself. */
+  /** An action with its actor. `row` is the same, with each part rendered separately. */
   sentence: '{{who}} {{deed}}',
   row: '<who/> <deed/>',
-  /** A deed told to who did it. */
+  /** The current user's own action. */
   own: 'You {{deed}}',
-  /** What was taken back, told to who did it; a long one is cut at its end. */
+  /** The current user's own undo. A long description is truncated. */
   ownUndo: 'You undid “{{deed}}”',
   noted: '{{deed}} ({{note}})',
   detailed: '{{deed}}: {{detail}}',
-  /** Several at once, as an import does them. */
+  /** Batches, such as imports. */
   together: {
     filaments: 'added {{number}} filaments at once',
     spools: 'added {{number}} spools at once',
@@ -62,7 +62,7 @@ export const activity = {
     changes: 'made {{number}} changes at once',
     entries: 'Entries {{first}} to {{last}}',
   },
-  /** What was done, to be read after a name. */
+  /** Verb phrases that follow the actor's name. */
   deeds: {
     added: {
       filaments: 'added filament {{id}}',
@@ -110,7 +110,7 @@ export const activity = {
     failedOn: 'recorded a failed print of job {{id}} on {{printers}}',
     cancelled: 'cancelled job {{id}}',
     tookBack: 'undid “{{deed}}”',
-    /** What was done about who belongs to the shop; `name`: of a workstation, or what an invitation is for. */
+    /** Membership events. `name` is a workstation name or an invitation label. */
     member: {
       join: 'added workstation {{name}} with an invitation',
       admit: 'approved workstation {{name}}',
@@ -129,7 +129,7 @@ export const activity = {
     changed: 'changed {{changes}}',
   },
   used: '{{grams}} used',
-  /** Records and their fields, in a list of what changed. */
+  /** Labels for the list of changes. */
   records: {
     filaments: 'filament {{id}}',
     spools: 'spool {{id}}',

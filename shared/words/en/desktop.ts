@@ -1,4 +1,4 @@
-/** The app on its desktop: tray, notifications, menus, what is in the way of a start. */
+/** The desktop app's tray, notifications, menus and startup errors. */
 export const desktop = {
   notices: {
     lost: 'Read-only',
@@ -29,7 +29,7 @@ export const desktop = {
     startOver: 'Start over',
     quit: 'Quit',
     window: 'The window crashed several times within a minute.',
-    /** What nobody has put into words. */
+    /** An unexpected error that has no translation. */
     unforeseen: '{{message}}',
     fullHelp: 'Free up space on that disk and try again. PrintRaft will pick up where it left off.',
     notWritableHelp: 'Give this user write access to the folder, or reconnect the disk, then try again.',
@@ -46,7 +46,7 @@ export const desktop = {
     taken: 'Not saved: {{name}} already exists. Select it to replace it, or choose another name.',
     because: 'Not saved: {{why}}.',
   },
-  /** Why the system lets something not be read or written, as the end of a sentence. */
+  /** Causes of file system errors, worded to end a sentence. */
   why: {
     missing: 'the file or folder does not exist',
     throughFile: 'part of the path is not a folder',

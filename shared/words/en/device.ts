@@ -1,4 +1,4 @@
-/** The page of a browser on the LAN that is not let in yet. */
+/** The page shown to a LAN browser that is not yet authorised. */
 export const device = {
   title: 'PrintRaft: connect this device',
   heading: 'This device does not have access yet',

@@ -1,4 +1,4 @@
-/** What the fields of records are called, and what they hold. */
+/** Names and values of record fields. */
 export const fields = {
   nothing: 'none',
   yes: 'yes',
@@ -6,7 +6,7 @@ export const fields = {
   density: '{{number}} g/cm³',
   celsius: '{{number}} °C',
   mm: '{{numbers}} mm',
-  /** As a part of a sentence: “note nothing → dry”. */
+  /** Used mid-sentence: “note nothing → dry”. */
   names: {
     maker: 'manufacturer',
     model: 'model',
@@ -66,7 +66,7 @@ export const fields = {
     operator: 'operator',
     workstation: 'workstation',
   },
-  /** States of printers, jobs and prints, where a field holds one. */
+  /** Status values of printers, jobs and prints. */
   states: {
     ready: 'idle',
     plate: 'plate to clear',

@@ -1,4 +1,4 @@
-/** The screen of filament and spools, and what is done there with many spools at once. */
+/** The Filament screen, including bulk actions on spools. */
 export const filament = {
   title: 'Filament',
   noneYet: 'None yet',

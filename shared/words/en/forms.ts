@@ -1,8 +1,8 @@
-/** Dialogs with fields, and what is wrong with what is typed. */
+/** Form dialogs and their validation messages. */
 export const forms = {
   cancel: 'Cancel',
   keep: 'Keep',
-  /** Of a field, while somebody types in it. */
+  /** Shown if another user changes a field that is being edited. */
   meanwhile: 'Someone else just changed this to: {{value}}',
   emptiedMeanwhile: 'Someone else just cleared this field.',
   close: 'Close',
@@ -12,7 +12,7 @@ export const forms = {
   outcome: '{{title}}: {{outcome}}',
   pickColour: 'Pick a colour',
   hexExample: '#1a2b3c',
-  /** What was typed before, in a window that is closed by now. */
+  /** Drafts left by a closed window. */
   unfinished: {
     said: 'You have an unsaved draft from {{when}}.',
     goOn: 'Restore draft',
@@ -28,7 +28,7 @@ export const forms = {
     print: '{{id}} is no longer printing.',
     member: 'That workstation is no longer in the shop.',
   },
-  /** What is wrong with a field. */
+  /** Validation messages. */
   issues: {
     wrong: '{{field}} is not valid.',
     empty: '{{field}} must not be empty.',
@@ -90,7 +90,7 @@ export const forms = {
       colours: '{{field}} must be at most {{most}} additional colours.',
     },
   },
-  /** Examples and what an empty field means. */
+  /** Placeholders: examples, and what an empty field means. */
   any: 'Any',
   unknown: 'Unknown',
   never: 'Never',

@@ -1,4 +1,4 @@
-/** How a shop is: the same on every screen and in the tray. */
+/** Shop health, shown on every screen and in the tray. */
 export const health = {
   numbers: { one: 'one', two: 'two', three: 'three', four: 'four', five: 'five' },
   well: 'Healthy',
@@ -35,12 +35,12 @@ export const health = {
   outdated: 'Version mismatch',
   outdatedSentence:
     'Read-only: this page and the workstation are running different versions. Reload the page. If that does not help, update PrintRaft.',
-  /** What somebody can do about it, behind the sentence that says what is wrong. */
+  /** Advice that follows the description of a problem. */
   help: {
     switchOn: 'Turn on {{names}} or check the network.',
     moment: 'This should resolve itself shortly.',
   },
-  /** What somebody should read about this workstation itself, each with what to do about it. */
+  /** Health warnings about this workstation, each with advice. */
   findings: {
     records: 'A problem was found in this workstation’s data: {{what}}',
     recordsHelp:

@@ -1,4 +1,4 @@
-/** Files in and out. */
+/** Import and export. */
 export const imports = {
   title: 'Import',
   before: 'You can preview the changes before anything is imported.',
@@ -7,7 +7,7 @@ export const imports = {
   choose: 'Choose a file…',
   another: 'Another file…',
   chooseAgain: 'Choose {{file}} again. The window was reloaded before anything was imported.',
-  /** Under the name of a file that a window before had. */
+  /** Shown under the name of a file restored from an earlier window. */
   asOf: 'Showing the version saved on {{when}}. If the file has changed, choose it again.',
   file: 'File',
   looking: 'Checking file…',
@@ -63,7 +63,7 @@ export const imports = {
     column: 'Line {{line}}, {{column}}',
     character: 'Line {{line}}, character {{character}}',
   },
-  /** What would be done: parts of one sentence. */
+  /** Fragments of the preview's summary sentence. */
   would: {
     sentence: '{{parts}}.',
     add_one: '{{counted}} will be added',
@@ -88,7 +88,7 @@ export const imports = {
   failed: 'Nothing was imported: {{message}}',
   unknown: 'The import could not be confirmed. Check again to find out; nothing will be imported twice.',
   notice: 'Import of {{file}}: {{what}}',
-  /** What happens to a record beside being edited. */
+  /** Changes to a record other than field edits. */
   deeds: {
     left: 'remaining',
     place: 'location',
@@ -97,7 +97,7 @@ export const imports = {
     maintenance: 'maintenance',
     onHold: 'on hold',
   },
-  /** What would be made. */
+  /** Details of records to be created. */
   amount: '{{left}} of {{total}}',
   ofFilament: 'of {{filament}}',
   tooLarge: 'The file is {{size}}, and the limit is {{most}}. Split it into smaller files.',
@@ -120,7 +120,7 @@ export const imports = {
     spools: '{{number}} spools',
     kilobytes: '{{number}} KB of changes',
   },
-  /** What is wrong with a value, behind its place (`shared/contract/shape-flaws.ts`). */
+  /** Validation messages that follow a value's position (`shared/contract/schema-issues.ts`). */
   shape: {
     id: 'must be an ID',
     text: 'must be text',
@@ -167,7 +167,10 @@ export const imports = {
       colours: 'additional colours',
     },
   },
-  /** `shared/contract/file-flaws.ts`. Those about a cell go on after its place: “Line 3, Hex: must be …”. */
+  /**
+   * See `shared/contract/file-issues.ts`. Messages about a cell follow its position: “Line 3, Hex: must be
+   * …”.
+   */
   wrong: {
     empty: 'The file is empty.',
     workbook: 'Workbooks and archives cannot be imported. Save the sheet as CSV and choose that file.',

@@ -1,4 +1,4 @@
-/** English, area by area. */
+/** The English catalogue. */
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { desktop } from './desktop.ts';

@@ -1,4 +1,4 @@
-/** The screen of jobs, its queue and its history. */
+/** The Jobs screen: queue and history. */
 export const jobs = {
   title: 'Jobs',
   summary: '{{running}} printing, {{waiting}} queued',
@@ -10,7 +10,7 @@ export const jobs = {
   filters: { All: 'All', Queued: 'Queued', Running: 'Printing', Done: 'Done', Cancelled: 'Cancelled' },
   view: { name: 'View', table: 'Table', board: 'Board' },
 
-  /** Over the lists by state, and what those are called. */
+  /** Headings and labels of the lists by status. */
   sections: {
     Queued: { title: 'Queued', name: 'Queued jobs' },
     Running: { title: 'Printing', name: 'Printing jobs' },
@@ -33,7 +33,7 @@ export const jobs = {
     message: 'Message',
   },
 
-  /** What there is to know of a job. */
+  /** Job details. */
   anyPrinter: 'Any',
   onHold: 'On hold',
   copies: '{{done}} of {{copies}}',
@@ -46,7 +46,7 @@ export const jobs = {
   fits: 'Can print on {{where}}',
   waitsFor: '{{printer}}: {{why}}',
 
-  /** Starting, and what else is done. */
+  /** Job actions. */
   start: 'Start',
   startClear: 'Plate is clear, start',
   startOn: 'Start on {{printer}}',
@@ -77,7 +77,7 @@ export const jobs = {
   moveDown: 'Move down',
   moveBottom: 'Move to bottom',
 
-  /** Sorting the queue by hand. */
+  /** Reordering the queue manually. */
   sort: {
     handle: 'Move {{job}}',
     kind: 'sortable',
@@ -100,7 +100,7 @@ export const jobs = {
     endOfPriority: 'It cannot be placed after lower-priority jobs.',
   },
 
-  /** Cards in columns. */
+  /** The board view. */
   board: {
     waiting: 'Queued',
     printing: 'Printing',
@@ -111,7 +111,7 @@ export const jobs = {
     noneFound: 'No matches for “{{search}}”.',
   },
 
-  /** What is long over. */
+  /** Archived jobs. */
   older: 'Older',
   olderJobs: 'Older jobs',
   showOlder: 'Show older',
@@ -134,7 +134,7 @@ export const jobs = {
     tryAgain: 'Try again',
   },
 
-  /** Where there is nothing to show. */
+  /** Empty states. */
   empty: {
     found: 'No results',
     inState: 'No jobs have this status.',
@@ -149,7 +149,7 @@ export const jobs = {
     addSpool: 'Add spool',
   },
 
-  /** What became of a command that was not carried out. */
+  /** Outcomes of failed commands. */
   outcome: {
     unavailable: 'Not saved: the shop cannot save changes right now. Nothing was changed. Try again later.',
     unknown: 'This change could not be confirmed. Check again to find out; it will not be saved twice.',

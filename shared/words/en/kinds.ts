@@ -1,4 +1,4 @@
-/** What records are called, as parts of sentences. */
+/** Record type names, inflected for use in sentences. */
 export const kinds = {
   /** At the beginning of a sentence. */
   the: {
@@ -27,9 +27,9 @@ export const kinds = {
     print: 'no print',
     activity: 'no entry',
   },
-  /** After *asks for*. */
+  /** As the object of a verb. */
   another: { printer: 'a different printer', spool: 'a different spool' },
-  /** After *say*. */
+  /** In a prompt to choose one. */
   which: { printer: 'which printer', spool: 'which spool', print: 'which print' },
   status: { Queued: 'queued', Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
 } as const;

@@ -1,4 +1,4 @@
-/** The first run: founding a shop, or joining one. */
+/** Onboarding: creating or joining a shop. */
 export const lobby = {
   title: 'Join your shop',
   noShop: 'This computer is not part of a shop yet.',

@@ -1,6 +1,6 @@
-/** What workstations say about who belongs to the shop: refusals, how far joining is, and who votes and why. */
+/** Membership messages: refusals, join progress and voter changes. */
 export const membership = {
-  /* Asked for, and not done. */
+  /* Failed requests. */
   noRequest: 'That join request is no longer active.',
   inShop: 'This workstation is already part of a shop.',
   itself: 'A workstation cannot remove itself. Leave the shop instead.',
@@ -29,12 +29,12 @@ export const membership = {
   invitationExpired: 'The invitation has expired; ask for a new one.',
   invitationUsedUp: 'The invitation has reached its usage limit; ask for a new one.',
   staleAuthority: 'Another workstation has already replaced the certificate authority.',
-  /* The text of an invitation. */
+  /* Invalid invitation text. */
   cut: 'The invitation is incomplete. Copy all of it and try again.',
   mistyped: 'The invitation contains a typo. Check it or copy it again.',
   newer: 'The invitation is from a newer version of PrintRaft. Update this workstation first.',
   notAnInvitation: 'This is not an invitation. Invitations start with "PR1-".',
-  /* On the way in. */
+  /* Join progress. */
   asking: 'Contacting {{addresses}} …',
   outOfSight: "That shop's workstations are no longer visible on the network.",
   nobody: 'Could not connect to a workstation at {{address}}: {{why}}.',
@@ -51,7 +51,7 @@ export const membership = {
     removed: 'This workstation was removed from the shop.',
     copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, export everything from one of them and import it into a new shop.",
   },
-  /** Why the shop lets somebody not in. */
+  /** Reasons for refusing a join. */
   joining: {
     wrong: 'The shop rejected this invitation because it is not valid.',
     expired: 'The invitation has expired; ask for a new one.',
@@ -88,7 +88,7 @@ export const membership = {
     minutes_one: '1 minute',
     minutes_other: '{{count}} minutes',
   },
-  /** Who votes, and why: sentences without their full stop. */
+  /** Reasons for voter changes, without a full stop. */
   reasons: {
     swapped: '{{in}} confirms changes instead of {{out}}: {{why}}',
     promoted_one: '{{all}} confirm changes: {{who}} is up to date and stable',

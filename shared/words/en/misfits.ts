@@ -1,4 +1,4 @@
-/** Reasons why a job does not fit a printer, each as a part of a sentence. */
+/** Sentence fragments that explain why a job does not fit a printer. */
 export const misfits = {
   otherPrinter: 'for {{printer}} only',
   busy: 'printing',

@@ -1,4 +1,4 @@
-/** Small things that several screens show. */
+/** Components shared by several screens. */
 export const parts = {
   more: 'More',
   close: 'Close',

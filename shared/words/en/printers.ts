@@ -1,4 +1,4 @@
-/** The wall of printers, and the page of each. */
+/** The printer overview and detail pages. */
 export const printers = {
   title: 'Printers',
   none: 'None yet',
@@ -7,7 +7,7 @@ export const printers = {
   exportCsv: 'Export as CSV',
   firstTitle: 'No printers yet',
   first: 'See what each printer is printing and what is up next. Get started in three steps.',
-  /** What to do in a new shop, in this order. */
+  /** Setup steps for a new shop, in order. */
   steps: {
     printers: 'Add your printers',
     printersSays: 'All you need is the manufacturer and model. You can also import a list.',
@@ -21,15 +21,15 @@ export const printers = {
   },
   card: 'Printer {{id}}',
   menu: 'More actions for {{id}}',
-  /** What printers and jobs do, at a glance. */
-  /** Together, in this order: “3 printing, 2 free, 1 to be cleared”. */
+  /** Short status labels for printers and jobs. */
+  /** Joined in this order: “3 printing, 2 free, 1 to be cleared”. */
   counts: {
     printing: '{{number}} printing',
     free: '{{number}} idle',
     plate: '{{number}} to clear',
     maintenance: '{{number}} in maintenance',
   },
-  /** How long the printer has been doing what it does. */
+  /** How long the printer has been in its current state. */
   lasting: 'for <since/>',
   elapsed: '<since/> elapsed',
   lastFailed: 'The last print failed.',

@@ -1,4 +1,4 @@
-/** Why a command was refused: one plain sentence each. `{{the}}`, `{{a}}` and `{{no}}` are of `kinds`. */
+/** One sentence per refusal. `{{the}}`, `{{a}}` and `{{no}}` come from `kinds`. */
 export const refusals = {
   duplicateId: 'There is already {{a}} with the ID {{id}}.',
   notFound: 'There is {{no}} {{id}}.',

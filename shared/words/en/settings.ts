@@ -1,4 +1,4 @@
-/** What somebody sets for this workstation. */
+/** The Settings screen. */
 export const settings = {
   title: 'Settings',
   summary: 'These settings apply to this computer only.',
@@ -12,7 +12,7 @@ export const settings = {
     language: 'Language',
     languageSays: 'The language of this window.',
     languageSaysApp: 'The language of the window, its menus, the tray and notifications.',
-    /** Each is called by itself, so that it is found by whoever reads it. */
+    /** Each language is listed by its own name, so that its speakers can find it. */
     en: 'English',
     de: 'Deutsch',
   },

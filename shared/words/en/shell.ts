@@ -1,6 +1,6 @@
-/** The frame around every screen: banners, toasts, who works here. */
+/** The app shell: banners, toasts and the operator picker. */
 export const shell = {
-  /** What happens on other workstations, for those who do not see it. */
+  /** Screen reader announcements of changes made on other workstations. */
   told: {
     begun: '{{printer}} is printing {{file}}.',
     ended: '{{printer}} is no longer printing {{file}}.',
@@ -19,7 +19,7 @@ export const shell = {
   free: '{{number}} idle',
   health: 'Shop health: {{short}}',
   readingRecords: 'Loading shop data…',
-  /** In the place of what a fault of the program keeps from being drawn. */
+  /** Error boundary fallbacks. */
   broken: {
     title: 'Something went wrong',
     text: 'PrintRaft could not display this view. Your saved data is not affected.',
@@ -63,7 +63,7 @@ export const shell = {
     undo: 'Undo',
     keep: 'Keep it',
     close: 'Close',
-    /** Beside "You added spool S-0007": what Undo does with it. */
+    /** Explains the effect of Undo, next to a message such as "You added spool S-0007". */
     retires: 'Undo retires it; you can restore it later.',
     cancels: 'Undo cancels it.',
     removes: 'Undo asks whether to remove it.',

@@ -1,4 +1,4 @@
-/** The screen of the shop and its workstations. */
+/** The Shop screen and its workstations. */
 export const shop = {
   title: 'Shop',
   one: '1 workstation',
@@ -168,7 +168,7 @@ export const shop = {
     front: 'Front room',
     workshop: 'Workshop',
   },
-  /** Raft's own words, which stand nowhere else. */
+  /** The only place where Raft terminology is allowed. */
   details: {
     title: 'Details',
     node: 'Node',

@@ -1,7 +1,4 @@
-/**
- * What is in the way of a start, ends a workstation, or was found on its disk. Where one stands in another, it does so
- * without its full stop.
- */
+/** Startup, storage and fatal errors. A message nested in another loses its full stop. */
 export const troubles = {
   /* The data folder. */
   full: 'The disk that holds the data folder {{directory}} is full.',
@@ -16,7 +13,7 @@ export const troubles = {
     'The sync state in {{directory}} is damaged: this workstation must rejoin the shop with a new identity.',
   logNotKept: 'The log file {{path}} could not be opened: the disk is losing written data.',
   noStartTime: 'Could not determine when this process started.',
-  /* Damage that was found. */
+  /* Data corruption. */
   logDamaged: 'The log file {{path}} {{what}} (byte {{offset}}).',
   snapshotDamaged: 'The data file {{path}} {{what}}.',
   entriesMissing: 'Entries are missing after the newest data file in {{directory}}.',
@@ -33,7 +30,7 @@ export const troubles = {
   badFirstLine: 'has a damaged first line',
   otherName: 'does not match its file name',
   endlessLine: 'has an unterminated line',
-  /* Records that differ from those of the others. */
+  /* Divergence from other workstations. */
   differed: 'This workstation’s data no longer matched the other workstations and is being synced again.',
   diverged: 'This workstation’s data no longer matched the other workstations.',
   divergedAgain:
@@ -42,7 +39,7 @@ export const troubles = {
     'The shop has changes from a newer version of PrintRaft: please update PrintRaft on this workstation.',
   newerRecords:
     'The shop’s data was saved by a newer version of PrintRaft: please update PrintRaft on this workstation.',
-  /* Files that say who this workstation is. */
+  /* Identity files. */
   newerFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
   newerOwnFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
   unreadable: '{{path}} cannot be read.',
@@ -80,7 +77,7 @@ export const troubles = {
   keyFileUnreadable: 'The key file {{path}} cannot be read: {{why}}.',
   forbidden: 'permission denied',
   isFolder: 'it is a folder',
-  /* What was asked for does not fit what is there. */
+  /* Startup options that conflict with the existing data. */
   holdsShop:
     '{{directory}} already holds the shop "{{shop}}": omit --found to use it, or choose another --data for a new shop.',
   holdsMember:
@@ -89,7 +86,7 @@ export const troubles = {
   stopping: 'PrintRaft is stopping.',
   starting: 'PrintRaft is still starting.',
   notFounded: 'The shop could not be created.',
-  /* Where it listens. */
+  /* Listen addresses. */
   portTaken: 'Port {{port}} on {{host}} is in use by another program.',
   cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{why}}.',
   notLoopback:

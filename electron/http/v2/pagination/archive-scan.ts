@@ -1,28 +1,27 @@
 /**
- * A walk through an archive, newest first. A record that came in again counts as it is newest, at the place where it
- * is: older versions of it are passed over. An archive tells the newest version of a record but not its place, so
- * whoever meets an older one knows it by what differs; two versions with the same words have another between them.
+ * Scans an archive, newest first. A record appended more than once is returned at its latest version's
+ * position. The archive provides that version but not its position, so older versions are recognised by
+ * differing from it; two identical versions always have a different one between them.
  */
 import { hash } from 'node:crypto';
 import type { Archive } from '../../../../shared/domain/model.ts';
 import { ownTurn } from '../../../viewer/turns.ts';
 import type { InArchive, Page } from './page.ts';
 
-/** Records looked at for one page at most, and in one go: each may have to be unpacked and parsed. */
+/** Records examined per page and per event loop turn. Each may need decompressing and parsing. */
 export const MAX_LOOKED = 2_000;
 const SLICE = 50;
-/** Records that a cursor remembers as done with, and the characters for each. */
+/** How many already handled IDs a cursor remembers, and the hash length for each. */
 const MAX_SETTLED = 256;
 const WORD = 8;
 
 type Row = Readonly<{ id: string }>;
 
-/** Beginning at the newest. */
 export const fromTop = (length: number): InArchive => ({ in: 'archive', below: length, length });
 
 /**
- * @param repeats records of it may come in again
- * @returns where to go on; null: that was all
+ * @param repeats whether a record can be appended more than once
+ * @returns the next cursor, or null at the end
  */
 export async function walkArchive<E extends Row>(
   archive: Archive<E>,
@@ -52,14 +51,14 @@ export async function walkArchive<E extends Row>(
     const word = wordOf(record.id);
     if (settled.has(word)) continue;
     settled.add(word);
-    // It came in again behind this walk, which will not come by there.
+    // If the latest version was appended after the scan began, the scan will never reach it.
     since ??= await cameInSince(archive, from.length);
     if (since.has(record.id) && matches(newest)) page.add(newest);
   }
   return null;
 }
 
-/** Of which records versions came in from that position on. */
+/** Returns the IDs appended at or after position `first`. */
 async function cameInSince(archive: Archive<Row>, first: number): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (let position = first; position < archive.length; position += 1) {

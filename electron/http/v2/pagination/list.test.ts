@@ -1,4 +1,4 @@
-/** Pages of lists, apart from HTTP: what they hold together, whatever happens in between. */
+/** Pagination guarantees under concurrent changes, tested without HTTP. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../../../shared/testing/depth.ts';
@@ -16,7 +16,10 @@ async function pageOf({ tables }: Workday, query: object): Promise<Page> {
   return JSON.parse(await readPage(tables, 7, 'jobs', query)) as Page;
 }
 
-/** Reads to the end. @param between what happens after each page but the last */
+/**
+ * Reads all pages.
+ * @param between called after each page except the last
+ */
 async function readAll(
   day: Workday,
   query: object,
@@ -31,7 +34,7 @@ async function readAll(
     cursor = page.next;
     between(number);
   }
-  throw new Error('It never ends.');
+  throw new Error('Pagination did not terminate.');
 }
 
 const IDS = Array.from({ length: 14 }, (_, n) => `J${n}`);
@@ -74,8 +77,8 @@ function begin(): Workday {
   return day;
 }
 
-describe('pages together', () => {
-  it('tell each record once, as it is newest and in its order, while nothing changes', async () => {
+describe("pagination", () => {
+  it("returns the latest version of each record once and in order if nothing changes", async () => {
     await fc.assert(
       fc.asyncProperty(steps, limit, async (before, size) => {
         const day = begin();
@@ -95,7 +98,7 @@ describe('pages together', () => {
     );
   });
 
-  it('leave out none that was there throughout, whatever changes in between', async () => {
+  it("never skips a record that exists throughout, despite concurrent changes", async () => {
     const meanwhile = fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 14 });
     await fc.assert(
       fc.asyncProperty(steps, meanwhile, limit, async (before, between, size) => {
@@ -112,8 +115,8 @@ describe('pages together', () => {
   });
 });
 
-describe('a cursor', () => {
-  it('goes on behind the record that it names, whatever was added or went before', async () => {
+describe("cursor", () => {
+  it("resumes after its record regardless of insertions before it", async () => {
     const day = begin();
     for (const one of IDS) day.finish(one);
     const first = await pageOf(day, { limit: 5 });
@@ -125,29 +128,29 @@ describe('a cursor', () => {
   });
 
   it.each([
-    ['', 'not even JSON'],
+    ['', 'empty'],
     ['bm9uZQ', 'not JSON'],
-    [encode('prints', { in: 'archive', below: 1, length: 1 }), 'of another list'],
-    [encode('jobs', { in: 'table', stage: 'nowhere' }), 'of a place that is none'],
+    [encode('prints', { in: 'archive', below: 1, length: 1 }), 'from another list'],
+    [encode('jobs', { in: 'table', stage: 'nowhere' }), 'unknown stage'],
     [
       encode('jobs', { in: 'table', stage: 'queue', after: { at: 1, id: 'J' } }),
-      'with a mark of another place',
+      'key from another stage',
     ],
-    [encode('jobs', { in: 'archive', below: -1, length: 0 }), 'of a position that is none'],
-  ])('%j is refused: %s', async (cursor) => {
+    [encode('jobs', { in: 'archive', below: -1, length: 0 }), 'invalid position'],
+  ])("rejects %j: %s", async (cursor) => {
     const reading = pageOf(begin(), { cursor });
     await expect(reading).rejects.toBeInstanceOf(Refused);
     await expect(reading).rejects.toMatchObject({ status: 400, more: { errors: [{ path: 'cursor' }] } });
   });
 
-  it('of a longer archive, or with any other numbers, is read as far as there is something', async () => {
+  it("clamps out-of-range archive positions", async () => {
     const day = begin();
     const cursor = encode('jobs', { in: 'archive', below: 1e9, length: 1e9, settled: 'x'.repeat(99) });
     expect(await pageOf(day, { cursor })).toEqual({ items: [], next: null, index: 7 });
   });
 });
 
-describe('a long archive', () => {
+describe("large archive", () => {
   const LENGTH = 2 * MAX_LOOKED + 100;
   const longDay = () => {
     const day = new Workday();
@@ -160,7 +163,7 @@ describe('a long archive', () => {
     return day;
   };
 
-  it('of which hardly anything is asked for is looked through in bounded parts, with turns for others', async () => {
+  it("bounds the scan for a selective filter and yields the event loop", async () => {
     const day = longDay();
     let turns = 0;
     let goesOn = true;
@@ -182,7 +185,7 @@ describe('a long archive', () => {
     expect(third.next).toBeNull();
   });
 
-  it('of large records has small pages', async () => {
+  it("returns smaller pages for large records", async () => {
     const day = new Workday();
     const file = 'x'.repeat(1_000);
     const filings = Array.from({ length: 1_500 }, (_, n) => ({

@@ -1,4 +1,4 @@
-/** The lists of `/api/v2`: a page from a cursor on, through a table and then through its archive. */
+/** Cursor pagination for `/api/v2` lists: first the table, then its archive. */
 import { z } from 'zod';
 import type { KindName } from '../../../../shared/contract/v2.ts';
 import type { Archive, State } from '../../../../shared/domain/model.ts';
@@ -19,7 +19,7 @@ const Limit = z
   .pipe(z.int().min(1, 'must be at least 1').max(MOST, `must be at most ${MOST}`))
   .meta({ type: 'integer', minimum: 1, maximum: MOST, description: `Page size. Defaults to ${USUAL}.` });
 
-/** How a list is read on, and from where. */
+/** Query parameters shared by all lists. */
 export const PAGING = {
   limit: Limit.optional(),
   cursor: z
@@ -30,17 +30,16 @@ export const PAGING = {
   consistency: Consistency,
 } as const;
 
-/** What may be asked of a list. A name that is not known is refused: a filter with a slip in it would tell everything. */
+/** Rejects unknown parameters, because a misspelt filter would otherwise return everything. */
 export function listQuery(kind: KindName) {
   return z.strictObject({ ...filterShape(kind), ...PAGING });
 }
 export type ListQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
 
 /**
- * One page as JSON. While nothing changes, pages together tell each record once; a record that changes between two
- * pages may come twice, and one that is there throughout is never left out.
- * @param index what `shop` is at
- * @throws Refused 400 where the cursor is none
+ * Returns one page as JSON. If nothing changes, each record appears once across all pages. A record that
+ * changes between pages may appear twice, but one that exists throughout is never skipped.
+ * @param index the applied index of `shop`\n@throws HttpError 400 for an invalid cursor
  */
 export async function readPage(
   shop: State,
@@ -65,7 +64,9 @@ export async function readPage(
 type Row = Records[KindName];
 type Parts = Readonly<{ archive: Archive<Row> | null }> & Walk<Row>;
 
-/** Table and archive of one moment: what leaves the table while a page is made is told from there alone. */
+/**
+ * Captures the table up front, so that a record archived while the page is built comes only from the table.
+ */
 function partsOf(shop: State, kind: KindName, query: ListQuery): Parts {
   const parts = {
     stages: STAGES[kind],
@@ -73,6 +74,6 @@ function partsOf(shop: State, kind: KindName, query: ListQuery): Parts {
     archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
     matches: filterOf(kind, query as Readonly<Record<string, string | undefined>>),
   };
-  // All are of the same kind, which the compiler cannot see across a union.
+  // All parts have the same record type, which the compiler cannot infer across the union.
   return parts as unknown as Parts;
 }

@@ -1,4 +1,4 @@
-/** The order of lists: stages, each a part of a table in an order of its own. */
+/** List ordering. A list is a sequence of stages, each a subset of a table with its own sort order. */
 import { z } from 'zod';
 import type { KindName } from '../../../../shared/contract/v2.ts';
 import { isOver } from '../../../../shared/domain/indexes.ts';
@@ -11,13 +11,13 @@ export type Stage<E> = Readonly<{
   name: string;
   holds: (record: E) => boolean;
   compare: (one: E, other: E) => number;
-  /** What a cursor says of the last record that was given. */
+  /** The sort key that a cursor stores for the last record returned. */
   mark: (record: E) => unknown;
-  /** Whether a record follows such a mark. Throws Refused where it is none. */
+  /** Returns a predicate for the records after a cursor key. Throws `HttpError` if the key is invalid. */
   follows: (mark: unknown) => (record: E) => boolean;
-  /** Its order may change, so that a record may slip past a cursor; the next stage then gives it. */
+  /** The order can change between pages. The next stage returns any records that moved past the cursor. */
   shifting?: true;
-  /** Only records of the groups that changed meanwhile. */
+  /** Includes only the ID groups that changed during the previous stage. */
   again?: true;
 }>;
 
@@ -80,7 +80,7 @@ const created = ({ createdAt }: Created) => createdAt;
 const asAdded: Stage<Created> = inTime('all', created);
 const isRunning = ({ outcome }: Print) => outcome === 'running';
 
-/** The jobs that are not over, as they come. */
+/** Open jobs in queue order. */
 export const queue: Stage<Job> = {
   ...stage<Job, z.infer<typeof Placed>>({
     name: 'queue',
@@ -92,14 +92,14 @@ export const queue: Stage<Job> = {
   shifting: true,
 };
 
-/** The stages of each kind's table; what is over and not in it any more follows from the archive. */
+/** The stages of each table. Archived records follow them. */
 export const STAGES = {
   filaments: [asAdded],
   spools: [asAdded],
   printers: [asAdded],
   jobs: [
     queue,
-    // A record's own time never changes, so nothing slips past here.
+    // Creation time never changes, so this stage cannot miss a record.
     { ...inTime<Job>('again', created, isOpen), again: true },
     newestFirst(
       'finished',

@@ -1,6 +1,6 @@
 /**
- * Where a page ended, as an opaque word for the client. It names the last record or a position in an archive, never
- * how many there were before: records come, go and move between two pages.
+ * Pages and their opaque cursors. A cursor holds the last record's key or an archive position rather than an
+ * offset, because records can be added, removed and reordered between pages.
  */
 import { z } from 'zod';
 import { ownTurn } from '../../../viewer/turns.ts';
@@ -11,19 +11,19 @@ const whole = z.int().min(0);
 const InTable = z.strictObject({
   in: z.literal('table'),
   stage: z.string(),
-  /** The mark of the last record given in that stage; absent at its beginning. */
+  /** Key of the last record returned in this stage. Absent at its start. */
   after: z.unknown().optional(),
-  /** What was passed in a stage whose order may change, and what has to be looked at again: see `table-scan.ts`. */
+  /** Checksums for a reorderable stage, and the groups to rescan. See `table-scan.ts`. */
   passed: z.string().max(400).optional(),
   again: z.array(whole.max(63)).max(64).optional(),
 });
 const InArchive = z.strictObject({
   in: z.literal('archive'),
-  /** Positions below this one follow. */
+  /** The scan continues below this position. */
   below: whole,
-  /** How long the archive was when the walk through it began. */
+  /** Length of the archive when the scan began. */
   length: whole,
-  /** Records that are done with: see `archive-scan.ts`. */
+  /** Hashes of the IDs already handled. See `archive-scan.ts`. */
   settled: z.string().max(4_096).optional(),
 });
 const Cursor = z.discriminatedUnion('in', [InTable, InArchive]);
@@ -33,19 +33,17 @@ export type InArchive = z.infer<typeof InArchive>;
 
 const Word = z.tuple([z.string(), Cursor]);
 
-/** The word for a place in that list. */
 export function encode(list: string, cursor: Cursor): string {
   return Buffer.from(JSON.stringify([list, cursor])).toString('base64url');
 }
 
-/** @throws Refused 400 where it is none of this list */
+/** @throws HttpError 400 if the token is not a cursor for this list */
 export function decode(list: string, word: string): Cursor {
   const read = Word.safeParse(parsed(word));
   if (!read.success || read.data[0] !== list) throw badCursor();
   return read.data[1];
 }
 
-/** The refusal of a word that was not made here. */
 export function badCursor() {
   return invalidRequest('Query', [
     { path: 'cursor', message: 'must be the `next` value from a page of this list' },
@@ -60,9 +58,9 @@ function parsed(word: string): unknown {
   }
 }
 
-/** A page ends with so many characters, however few records they are. */
+/** Size limit for a page, regardless of its record count. */
 const MAX_CHARACTERS = 1_000_000;
-/** Records that are turned into JSON in one go. */
+/** Records serialised per event loop turn. */
 const SLICE = 100;
 
 export class Page {
@@ -74,7 +72,7 @@ export class Page {
     this.#limit = limit;
   }
 
-  /** How many more records it takes. */
+  /** How many more records fit. */
   get room(): number {
     return this.#characters < MAX_CHARACTERS ? this.#limit - this.#texts.length : 0;
   }
@@ -85,7 +83,7 @@ export class Page {
     this.#characters += text.length;
   }
 
-  /** Takes records until there is no room. Resolves with how many it took. */
+  /** Adds records until the page is full. Resolves with the number added. */
   async addAll(records: readonly object[]): Promise<number> {
     let added = 0;
     for (const record of records) {
@@ -97,7 +95,10 @@ export class Page {
     return added;
   }
 
-  /** The whole answer. @param index what it was read at */
+  /**
+   * Returns the response body.
+   * @param index the applied index at which the page was read
+   */
   toText(list: string, next: Cursor | null, index: number): string {
     const word = next === null ? null : encode(list, next);
     return `{"items":[${this.#texts.join(',')}],"next":${JSON.stringify(word)},"index":${index}}`;

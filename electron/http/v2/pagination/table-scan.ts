@@ -1,22 +1,25 @@
-/** A walk through the stages of a table, from a cursor on until a page is full. */
+/** Scans a table's stages from a cursor until the page is full. */
 import { hash } from 'node:crypto';
 import { ownTurn } from '../../../viewer/turns.ts';
 import type { Stage } from './order.ts';
 import { badCursor, type InTable, type Page } from './page.ts';
 
-/** Records looked at in one go: a few tenths of a millisecond. */
+/** Records per event loop turn: a few tenths of a millisecond. */
 const SLICE = 1_000;
 
 type Row = Readonly<{ id: string }>;
 
-/** What is walked through: a table as it was at one moment. */
+/** A point-in-time copy of a table, with its order and filter. */
 export type Walk<E> = Readonly<{
   stages: readonly Stage<E>[];
   rows: readonly E[];
   matches: (record: E) => boolean;
 }>;
 
-/** @returns where to go on; null: there is nothing more in the table. Throws Refused where `from` is no place in it. */
+/**
+ * @returns the next cursor, or null at the end of the table
+ * @throws HttpError if `from` is invalid for this table
+ */
 export async function walkTable<E extends Row>(
   { stages, rows, matches }: Walk<E>,
   from: InTable | null,
@@ -48,7 +51,7 @@ export async function walkTable<E extends Row>(
         ...(stage.again ? { again: [...again] } : {}),
       };
     }
-    // What was given within one page was all there at one moment.
+    // A stage that fits in one page was read from one snapshot and needs no check.
     if (passed !== null && place?.after !== undefined) {
       await addTo(passed, rows, (row) => holds(row) && follows(row));
       const there = new Passed();
@@ -59,7 +62,7 @@ export async function walkTable<E extends Row>(
   return null;
 }
 
-/** The first so many in that order, out of rows that may be many. */
+/** Returns the first `count` accepted rows in order, yielding between slices. */
 async function firstOf<E>(
   rows: readonly E[],
   accepts: (row: E) => boolean,
@@ -87,26 +90,25 @@ async function addTo<E extends Row>(
 }
 
 /*
- * What a walk through the queue has passed. The queue's order changes while pages are read: a job that is moved from
- * behind the cursor to before it would be missed. The cursor therefore carries, for each of a few groups of ids, the
- * sum of what was passed of it; where a sum differs from that of what is there in the end, the group is given again.
+ * The queue can be reordered between pages, so a job that moves ahead of the cursor would be missed. The
+ * cursor therefore carries a checksum of the IDs passed in each of several groups. At the end, any group
+ * whose checksum differs from the table's is returned again.
  */
 
 const GROUPS = 64;
 const BYTES = GROUPS * 4;
 
-/** A number for an id, spread over 32 bits, and its group. */
+/** A 32-bit hash, which also determines the ID's group. */
 function numberOf(id: string): number {
   return Buffer.from(hash('sha256', id, 'hex').slice(0, 8), 'hex').readUInt32BE();
 }
 
-/** The group of an id. */
 const groupOf = (id: string) => numberOf(id) % GROUPS;
 
 class Passed {
   readonly #sums: Uint32Array;
 
-  /** @param word of an earlier one; what is none counts as nothing passed */
+  /** @param encoded the output of `toString`; missing data counts as zero */
   constructor(word = '') {
     const bytes = Buffer.alloc(BYTES);
     Buffer.from(word, 'base64url').copy(bytes);
@@ -118,7 +120,7 @@ class Passed {
     this.#sums[group] = (this.#sums[group] ?? 0) + numberOf(id);
   }
 
-  /** The groups in which this is not the same as what is there. */
+  /** Returns the groups whose checksums differ. */
   differing(there: Passed): number[] {
     return [...this.#sums.keys()].filter((group) => this.#sums[group] !== there.#sums[group]);
   }

@@ -1,4 +1,4 @@
-/** A client of `/api/v2/events` that can be stopped, cut off and started again where it was, as a browser does. */
+/** A test client for `/api/v2/events` that can pause, disconnect and resume from an event ID. */
 import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 
 export type Received = Readonly<{ event: string; id: string; data: string }>;
@@ -9,7 +9,7 @@ export class EventClient {
   status = 0;
   body = '';
   headers: IncomingMessage['headers'] = {};
-  /** True once the server has ended the stream as it should be ended; false where it was cut off. */
+  /** True if the stream ended cleanly, false if it was aborted, null while it is open. */
   ended: boolean | null = null;
   lastId: string;
   pauseAtHead = false;
@@ -32,12 +32,12 @@ export class EventClient {
     this.#request.end();
   }
 
-  /** Everything of that kind, as JSON. */
+  /** Returns the parsed data of all events of a type. */
   data<T>(event: string): T[] {
     return this.events.filter((one) => one.event === event).map(({ data }) => JSON.parse(data) as T);
   }
 
-  /** Reads nothing any more. */
+  /** Stops reading from the socket. */
   pause(): void {
     this.#response?.pause();
     this.#response?.socket.pause();
@@ -69,7 +69,7 @@ export class EventClient {
     for (const part of parts) this.#dispatch(part.split('\n'));
   }
 
-  /** As the standard says: an id counts even where no data comes with it. */
+  /** Per the specification, an ID applies even without data. */
   #dispatch(lines: readonly string[]): void {
     let [event, data] = ['message', ''];
     for (const line of lines) {

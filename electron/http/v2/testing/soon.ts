@@ -1,4 +1,4 @@
 import { expect } from 'vitest';
 
-/** Expects it within ten seconds, which a busy machine may need. */
+/** Polls an expectation for up to ten seconds, enough for a loaded machine. */
 export const soon = <T>(what: () => T) => expect.poll(what, { timeout: 10_000, interval: 10 });

@@ -1,4 +1,4 @@
-/** Records put into tables and archives directly, without the rules that would make them. */
+/** Fixtures that write directly to tables and archives, bypassing the command handlers. */
 import type { Job, Print } from '../../../../shared/domain/model.ts';
 import { Tables } from '../../../../shared/domain/tables.ts';
 import { fresh } from '../../../../shared/domain/testing/records.ts';
@@ -16,7 +16,7 @@ export const print = (id: string, more: Partial<Print> = {}): Print =>
     ...more,
   });
 
-/** A shop in which jobs come, move, end, are archived and are changed there. */
+/** Adds, reorders, finishes, archives and edits jobs. */
 export class Workday {
   readonly tables = new Tables();
   #clock = 1;
@@ -25,7 +25,7 @@ export class Workday {
     this.tables.commit([{ table: 'jobs', id: entity.id, entity }]);
   }
 
-  /** @param place high and equal priorities and dates come up often */
+  /** @param seed determines the priority, with frequent ties */
   add(id: string, place: number): void {
     this.#clock += 1;
     this.put(job(id, { createdAt: this.#clock, rank: this.#clock, priority: place % 3 }));
@@ -44,7 +44,7 @@ export class Workday {
     this.put({ ...open, status: 'Done', completedAt: this.#clock });
   }
 
-  /** What was over first leaves the table. */
+  /** Archives the oldest finished job. */
   archive(): void {
     const [oldest = ''] = this.tables.index.oldestFinished(1);
     const entity = this.tables.jobs.get(oldest);
@@ -52,14 +52,14 @@ export class Workday {
     this.tables.commit([{ table: 'jobs', id: oldest, entity: null }], [{ archive: 'jobs', entity }]);
   }
 
-  /** A few notes only, so that a record often says again what it said before. */
+  /** Edits an archived job. Use few distinct notes, so that versions often repeat. */
   note(id: string, note: string): void {
     const archived = this.tables.archive.jobs.get(id);
     if (archived === undefined || archived.note === note) return;
     this.tables.commit([], [{ archive: 'jobs', entity: { ...archived, note } }]);
   }
 
-  /** Every job that there is. */
+  /** All job IDs, including archived ones. */
   ids(): Set<string> {
     const { jobs, archive } = this.tables;
     const archived = Array.from({ length: archive.jobs.length }, (_, at) => archive.jobs.at(at)?.id ?? '');

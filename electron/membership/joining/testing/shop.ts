@@ -1,4 +1,4 @@
-/** A shop with real keys and certificates, and what each side of a connection with it needs. */
+/** A test shop with real keys and certificates, and contexts for both sides of the join protocol. */
 import { randomBytes } from 'node:crypto';
 import { type Authority, createAuthority, issueLeaf, selfSigned } from '../../identity/authority.ts';
 import { fingerprintOf } from '../../identity/fingerprint.ts';
@@ -11,17 +11,17 @@ import { invitationIdOf, SECRET_BYTES, verifierOf } from '../secrets.ts';
 
 export const nonce = () => randomBytes(32).toString('base64url');
 
-/** A key, its fingerprint, and a certificate to speak TLS with. */
+/** A key pair with its fingerprint and TLS certificate. */
 export type TestIdentity = KeyPair & Readonly<{ key: string; certificate: string }>;
 
 export class TestShop {
   readonly clusterId: string;
   readonly name = 'Workshop';
-  /** Whom its members have admitted, in order. */
+  /** Admitted joiners, in order. */
   readonly admitted: Applicant[] = [];
   readonly authorities: Authority[];
   readonly newcomer: TestIdentity;
-  /** With a certificate of the first authority. */
+  /** Signed by the first CA. */
   readonly member: TestIdentity;
   readonly verifiers = new Map<string, string>();
 
@@ -48,18 +48,18 @@ export class TestShop {
 
   get newest(): Authority {
     const newest = this.authorities.at(-1);
-    if (newest === undefined) throw new Error('a shop has an authority');
+    if (newest === undefined) throw new Error('the shop has no CA');
     return newest;
   }
 
-  /** As after a removal. */
+  /** Rotates the CA, as after a removal. */
   async succeed(): Promise<void> {
     const parent = this.newest;
     const generation = parent.generation + 1;
     this.authorities.push(await createAuthority({ clusterId: this.clusterId, generation, parent }));
   }
 
-  /** What an invitation or a key file of now says. */
+  /** Issues the credential of an invitation or key file under the current CA. */
   invite(clusterId: string | null = null): Extract<Claim, { way: 'secret' }> {
     const secret = randomBytes(SECRET_BYTES);
     const id = invitationIdOf(secret);
@@ -67,7 +67,7 @@ export class TestShop {
     return { way: 'secret', clusterId, authority: keyOf(publicKeyOf(this.newest.privateKey)), id, secret };
   }
 
-  /** What its members tell whoever asks. */
+  /** The shop details sent to joiners. */
   terms(): Pick<HostContext, 'clusterId' | 'shop' | 'member' | 'authorities'> {
     const authorities = this.authorities.map(({ certificate }) => certificate);
     return { clusterId: this.clusterId, shop: this.name, member: 'CNC-PC', authorities };
@@ -99,7 +99,10 @@ export class TestShop {
     };
   }
 
-  /** As the shop does it, once the log has it. `members`: how many it says it has. */
+  /**
+   * Issues a grant, as after a committed admission.
+   * @param members number of members to list in it
+   */
   async admit(applicant: Applicant, members = 1): Promise<Admission & { ok: true }> {
     this.admitted.push(applicant);
     const { clusterId, newest } = this;

@@ -1,4 +1,6 @@
-/** A connection in memory, as links hand it over: frames take a turn of the event loop, in their wire's form. */
+/**
+ * An in-memory join socket pair. Frames go through the wire encoding and arrive one event loop turn later.
+ */
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../links/frames.ts';
 import type { FramedHandlers, FramedSocket, OnJoin } from '../../../links/joins.ts';
 
@@ -39,12 +41,12 @@ class End implements FramedSocket {
 }
 
 export type Connected = Readonly<{
-  /** Breaks it on both sides. */
+  /** Closes both ends abruptly. */
   cut: () => void;
   isOpen: () => boolean;
 }>;
 
-/** Connects both; the certificates are those that TLS would be spoken with (DER, base64). */
+/** Connects a joiner to a member. Certificates are base64 DER. */
 export function connect(
   newcomer: Readonly<{ certificate: string | null; host: string; open: OnJoin }>,
   member: Readonly<{ certificate: string; open: OnJoin }>,

@@ -1,4 +1,4 @@
-/** Both sides of one connection without a connection: every frame goes over the wire's form. */
+/** Runs both join state machines without a socket. Every frame goes through the wire encoding. */
 import {
   CANDIDATE_START,
   type CandidateContext,
@@ -19,10 +19,10 @@ import { decodeBody, encodeFrame, HEADER_BYTES } from '../../../links/frames.ts'
 import { MAX_JOIN_FRAME } from '../../../links/joins.ts';
 import { type Frame, read } from '../protocol.ts';
 
-/** Over the wire: what is sent on one side, as an input of the other. */
+/** Encodes and decodes a frame into an input for the other side. */
 export function received(frame: unknown) {
   const body = encodeFrame(frame).subarray(HEADER_BYTES);
-  if (body.length > MAX_JOIN_FRAME) throw new RangeError('links send no such frame');
+  if (body.length > MAX_JOIN_FRAME) throw new RangeError('frame exceeds MAX_JOIN_FRAME');
   const decoded = decodeBody(body);
   const said = decoded.ok ? read(decoded.value) : ({ ok: false, code: 'malformed' } as const);
   return said.ok
@@ -39,7 +39,7 @@ export class HostSide {
     this.context = context;
   }
 
-  /** What it sends in answer. */
+  /** Applies an input and returns the frames to send. */
   take(input: HostInput): Frame[] {
     const { state, effects } = stepHost(this.context, this.state, input);
     this.state = state;
@@ -99,12 +99,12 @@ export class Talk {
     this.candidate = new CandidateSide(candidate);
   }
 
-  /** From the first word until both wait for somebody. */
+  /** Starts the handshake and runs until both sides are waiting. */
   start(): this {
     return this.toHost(this.candidate.take({ type: 'start' }));
   }
 
-  /** Something happens on one side; both go on until they wait again. */
+  /** Applies an input to the host and runs until both sides are waiting again. */
   onHost(input: HostInput): this {
     return this.toCandidate(this.host.take(input));
   }

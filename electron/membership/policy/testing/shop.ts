@@ -1,13 +1,13 @@
-/** A shop as its leader knows it, for tables of cases: everybody is well unless the case says otherwise. */
+/** Builds policy inputs for table-driven tests. Members are healthy unless overridden. */
 import type { Knowledge, MemberFacts } from '../types.ts';
 
-/** Long after everything began. */
+/** Large enough for all past times to be positive. */
 export const NOW = 10_000_000;
 export const LAST = 1_000;
 
 type Facts = Partial<Omit<MemberFacts, 'id'>>;
 
-/** Online, stable and caught up for long, of a shop where nobody stands out. */
+/** An ordinary member that has long been online and caught up. */
 export function member(id: string, facts: Facts = {}): MemberFacts {
   return {
     id,
@@ -29,15 +29,14 @@ export function member(id: string, facts: Facts = {}): MemberFacts {
   };
 }
 
-/** Silent for so many ms. */
+/** Offline for `ms`. */
 export function silent(ms: number): Facts {
   return { online: false, since: NOW - ms, match: LAST - 500, caughtUpSince: null };
 }
 
 /**
- * `voters` as in "ABC", the first of which leads; everybody else in `members` learns.
- *
- * @param members in the order of admission; those that are not described are well
+ * @param voters one letter each, as in "ABC"; the first is the leader
+ * @param members in order of admission; non-voters are learners
  */
 export function shop(
   voters: string,
@@ -64,12 +63,12 @@ export function shop(
   };
 }
 
-/** What is in force, where that is not what the roster says. */
+/** Overrides the configuration, for cases where it differs from the roster. */
 export function configured(voters: string, learners: string): Partial<Knowledge> {
   return { configuration: { voters: letters(voters), outgoing: [], learners: letters(learners) } };
 }
 
-/** The same of each of these. */
+/** Applies the same overrides to each ID. */
 export function all<T extends object>(ids: string, facts: T): Record<string, T> {
   return Object.fromEntries(letters(ids).map((id) => [id, facts]));
 }

@@ -1,23 +1,25 @@
 /**
- * What nobody could do better: the longest time with a majority, for whoever knows beforehand which machine is on
- * when. The rules are those of the policy. Three vote (or five, where that is allowed), and never fewer again; a
- * change needs a majority of the old voters and of the new ones at the same time (Raft §6); and whoever is to vote
- * is there. How long it takes to be caught up or stable, or to elect somebody, is left out, and who votes first is free,
- * so that the bound is one.
+ * Upper bound on write availability: the longest time with a quorum, given the whole schedule in advance. The
+ * policy's constraints apply: three voters (or five, if allowed) and never fewer, a change needs majorities
+ * of the old and new voters at once (Raft §6), and new voters must be online. Catch-up, stabilisation and
+ * election times are ignored and the initial voters are free, which makes it a true bound.
  *
- * Found by dynamic programming over the stretches of time in which nobody comes or goes: the state is who votes.
+ * Computed by dynamic programming over intervals with a constant set of machines. The state is the voter set.
  */
 
-/** For so long exactly these machines are on and reach each other: bit n is machine n. */
+/** An interval in which exactly these machines are on and connected. Bit n is machine n. */
 export type Slice = Readonly<{ ms: number; on: number }>;
 
-/** @param sizes how many may vote @returns ms */
+/**
+ * @param sizes allowed numbers of voters
+ * @returns ms
+ */
 export function bestPossible(slices: readonly Slice[], machines: number, sizes: readonly number[]): number {
   const states = sizes.flatMap((size) => subsets(machines, size).map((voters) => ({ voters, size })));
   let values = states.map(() => 0);
   for (const { ms, on } of slices) {
     const works = ({ voters, size }: (typeof states)[number]) => 2 * bits(voters & on) > size;
-    // By who votes without being there: they can stay, and nobody else who is away can come to it.
+    // Keyed by the set of offline voters: they may stay, but no other offline machine can be promoted.
     const best = new Map<number, Map<number, number>>();
     states.forEach((state, n) => {
       const value = values[n] ?? 0;
@@ -37,7 +39,7 @@ export function bestPossible(slices: readonly Slice[], machines: number, sizes: 
   return values.reduce((most, value) => Math.max(most, value), 0);
 }
 
-/** The same for voters that never change: the best choice of so many, with hindsight. */
+/** Availability of the best fixed voter set, chosen with hindsight. */
 export function bestFixed(slices: readonly Slice[], machines: number, size: number): number {
   return subsets(machines, size).reduce((most, voters) => {
     const working = slices.filter(({ on }) => 2 * bits(voters & on) > size);
@@ -45,7 +47,7 @@ export function bestFixed(slices: readonly Slice[], machines: number, size: numb
   }, 0);
 }
 
-/** Ms in which at least so many are on. */
+/** Total ms in which at least this many machines are on. */
 export function atLeast(slices: readonly Slice[], machines: number): number {
   return total(slices.filter(({ on }) => bits(on) >= machines));
 }
@@ -58,7 +60,7 @@ function subsets(machines: number, size: number): number[] {
   return Array.from({ length: 1 << machines }, (_, mask) => mask).filter((mask) => bits(mask) === size);
 }
 
-/** Every set within this one, the empty one and itself included. */
+/** Returns all subsets, including the empty set and `mask` itself. */
 function parts(mask: number): number[] {
   const found = [0];
   for (let part = mask; part > 0; part = (part - 1) & mask) found.push(part);

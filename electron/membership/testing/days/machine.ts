@@ -1,4 +1,4 @@
-/** One machine of the simulated shop: the core on its disk, and the steward that runs beside it. */
+/** A simulated machine: a Raft node with its disk and voter manager. */
 import type { SimNode } from '../../../raft/testing/node.ts';
 import { Steward, type StewardPorts } from '../../steward.ts';
 
@@ -8,7 +8,7 @@ export class ShopMachine {
   readonly node: SimNode;
   power: Power = 'off';
   plugged = true;
-  /** It is going: until when it waits to be relieved, as the app does. */
+  /** While shutting down: the deadline for being replaced, as in the app. */
   retiringUntil: number | null = null;
   boots = 0;
   #steward: Steward;
@@ -26,7 +26,7 @@ export class ShopMachine {
   get steward(): Steward {
     return this.#steward;
   }
-  /** Somebody can work at it. */
+  /** Powered on and awake. */
   get isOn(): boolean {
     return this.power === 'on';
   }

@@ -1,4 +1,4 @@
-/** Those who work at the machines: what they write and read, what they were told, and whether it was true. */
+/** Simulated users: issues reads and writes, records the results and checks them. */
 import { Recorder } from '../../../testing/linearizability/history.ts';
 import { check } from '../../../testing/linearizability/check.ts';
 import {
@@ -11,7 +11,7 @@ import type { ShopMachine } from './machine.ts';
 import type { Shop } from './shop.ts';
 import { MINUTE } from './timetable.ts';
 
-/** Somebody who works at a machine does something as often as that. */
+/** Mean interval between operations on a machine. */
 const EVERY = 5 * MINUTE;
 const REGISTERS_IN_USE = 40;
 
@@ -24,7 +24,7 @@ export class People {
   unknown = 0;
   reads = 0;
   readonly #shop: Shop;
-  /** Of each register: what was written, and which command did it. */
+  /** Maps each write command to its register. */
   readonly #names = new Map<string, string>();
   #pending: Pending[] = [];
   #clock = 0;
@@ -34,7 +34,7 @@ export class People {
     this.#shop = shop;
   }
 
-  /** So much time passes. */
+  /** Simulates `ms` of user activity. */
   work(ms: number): void {
     const { machines, random } = this.#shop;
     machines.forEach((machine, n) => {
@@ -46,14 +46,14 @@ export class People {
     this.learn();
   }
 
-  /** Writes that are not done yet when something else happens. */
+  /** Starts writes that will still be in flight at the next event. */
   hurry(): void {
     this.#shop.machines.forEach((machine, n) => {
       if (machine.isOn && this.#shop.random.chance(0.5)) this.#write(machine, n);
     });
   }
 
-  /** Whoever waited hears what there is to hear. */
+  /** Resolves the pending writes whose outcome is now known. */
   learn(): void {
     const { appliedAt, refused } = this.#shop.cluster.clients;
     this.#pending = this.#pending.filter(({ command, at, life, call }) => {
@@ -73,12 +73,12 @@ export class People {
   }
 
   /**
-   * To be asked when everybody is on.
-   * @throws Violation if one who belongs lacks what was acknowledged, or the answers do not fit together
+   * Call once all machines are on.
+   * @throws Violation if a member lacks an acknowledged write or the history is not linearizable
    */
   judge(): void {
     const { writer, machines } = this.#shop;
-    must(writer !== null, () => 'everybody is on, and nobody can write');
+    must(writer !== null, () => 'all machines are on, but none can write');
     const { members } = this.#shop.rosterOf(writer);
     for (const { node } of machines.filter(({ id }) => members.some((member) => member.id === id))) {
       const has = new Set(node.machine.commands.map(({ data }) => data));
@@ -87,7 +87,7 @@ export class People {
     }
     for (const { call } of this.#pending) call.isUnknown();
     const { kind } = check(REGISTERS, this.#recorder.history);
-    must(kind === 'linearizable', () => `what people wrote and read is no linearizable history: ${kind}`);
+    must(kind === 'linearizable', () => `the history is not linearizable: ${kind}`);
   }
 
   #write(machine: ShopMachine, client: number): void {

@@ -1,11 +1,11 @@
-/** The roster along the committed log, by the rules of every real node: what any machine knows at its own index. */
+/** Replays the committed log through the real roster state machine, to give the roster at any index. */
 import { isMember } from '../../../raft/configuration.ts';
 import type { Checker } from '../../../raft/testing/checker.ts';
 import type { Configuration, Entry, Index } from '../../../raft/types.ts';
 import { applyRoster, configured } from '../../roster/roster.ts';
 import type { Roster, RosterCommand } from '../../roster/types.ts';
 
-/** As a log entry's command; `at` is the log's age, and `n` tells repetitions apart. */
+/** Encodes a command for the log. `at` is the log age, and `n` makes repeated commands distinct. */
 export function encodeRosterCommand(command: RosterCommand, at: number, n: number): string {
   return JSON.stringify({ roster: command, at, n });
 }
@@ -22,7 +22,7 @@ export class RosterHistory {
     this.#configuration = checker.configurationAt(0);
   }
 
-  /** Who belongs, for whoever has applied everything up to there. */
+  /** Returns the roster after applying the log up to `index`. */
   at(index: Index): Roster {
     const { committed } = this.#checker;
     for (const entry of committed.slice(this.#read)) this.#take(entry);

@@ -1,4 +1,4 @@
-/** A shop from day to day: what happens to its machines, and for how long it could write. */
+/** Simulates a shop over several days and measures its write availability. */
 import { Random } from '../../../raft/testing/random.ts';
 import { defaultRules, type PolicyRules } from '../../policy/types.ts';
 import { People } from './people.ts';
@@ -7,26 +7,26 @@ import { type Hours, Tally } from './tally.ts';
 import { DAY, drawTimetable, type Happening, type TimetableOptions } from './timetable.ts';
 
 /**
- * The core's unit of time while something is going on, and when nothing has been for longer than any rule of the
- * policy waits for a voter: then a tick does nothing but have everybody hear that the leader is there.
+ * Virtual ms per Raft tick. Once the shop has been idle for longer than the policy's voter timeouts, ticks
+ * only send heartbeats, so the longer `QUIET_TICK` is used.
  */
 const TICK = 1_000;
 const QUIET_TICK = 20_000;
 const QUIET_AFTER = 120_000;
-/** How often whoever is about to go looks whether it can. */
+/** Polling interval while a machine is shutting down. */
 const RETIRING_STEP = 250;
-/** In the end everybody has so long to catch up. */
+/** Ticks allowed for all machines to catch up at the end. */
 const LAST_TICKS = 900;
 
 export type DaysResult = Hours &
   Readonly<{
-    /** Of who votes. */
+    /** Number of voter changes. */
     changes: number;
-    /** Most that voted at a time. */
+    /** Largest number of voters at any time. */
     largest: number;
     acknowledged: number;
     reads: number;
-    /** Writes for which nobody was there, and those of which nobody heard again. */
+    /** Writes that were rejected, and writes whose outcome is unknown. */
     refused: number;
     unknown: number;
   }>;
@@ -34,7 +34,7 @@ export type DaysResult = Hours &
 export type DaysOptions = TimetableOptions &
   Readonly<{ seed: number; rules?: PolicyRules; trace?: ((line: string) => void) | undefined }>;
 
-/** @throws Violation (or what the core throws) at the first thing that is wrong */
+/** @throws Violation, or the Raft core's error, at the first failure */
 export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysOptions): DaysResult {
   const { machines, alwaysOn, days } = options;
   const shop = new Shop({ machines, pinned: alwaysOn, seed, rules });
@@ -68,7 +68,7 @@ export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysO
     }
     const step = shop.isSomebodyRetiring ? RETIRING_STEP : Infinity;
     const until = Math.min(nextTick, shop.now + step, timetable.at(-1)?.at ?? end, end);
-    if (tally.take(until - shop.now, configuration)) say('two are on, and nobody can write');
+    if (tally.take(until - shop.now, configuration)) say('two machines are on, but none can write');
     people.work(until - shop.now);
     shop.now = until;
   }
@@ -86,7 +86,10 @@ export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysO
   };
 }
 
-/** Takes out what is due. @param timetable the last first */
+/**
+ * Removes and yields the events that are due.
+ * @param schedule in reverse order of time
+ */
 function* due(timetable: Happening[], now: number): Generator<Happening> {
   for (let next = timetable.at(-1); next !== undefined && next.at <= now; next = timetable.at(-1)) {
     timetable.pop();
@@ -94,7 +97,7 @@ function* due(timetable: Happening[], now: number): Generator<Happening> {
   }
 }
 
-/** In the end everybody is on, also whoever was removed. */
+/** Brings all machines online, including removed ones, and lets them catch up. */
 function comeBack(shop: Shop): void {
   shop.machines.forEach(({ power, plugged }, machine) => {
     if (!plugged) shop.happens({ at: shop.now, machine, kind: 'plug' });

@@ -1,6 +1,6 @@
 /**
- * A simulated shop: the consensus core, its checker and simulated disks and network of `electron/raft/testing/`, and on
- * every machine the real steward with the real policy and roster. Time is virtual, in ms.
+ * A simulated shop: the Raft core on simulated disks and network, with the real voter manager, policy and
+ * roster on every machine. Time is virtual, in ms.
  */
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
 import { isQuorum } from '../../../raft/configuration.ts';
@@ -14,12 +14,12 @@ import { ShopMachine } from './machine.ts';
 import { encodeRosterCommand, RosterHistory } from './roster-history.ts';
 import type { Happening } from './timetable.ts';
 
-/** As the app does (`electron/workstation.ts`). */
+/** Matches the app's shutdown wait. */
 const RETIRE_MS = 1_500;
 /** Entries between snapshots. */
 const COMPACT = 2_000;
 
-/** Times in ticks of one second: ten times as slow as in the app, which nobody sees in a count of hours. */
+/** In one-second ticks. Ten times slower than the app, which is negligible when counting hours. */
 const TIMING = {
   electionTicks: 5,
   heartbeatTicks: 1,
@@ -39,7 +39,7 @@ type Wish = Readonly<{ command: () => RosterCommand | null; isDone: (roster: Ros
 
 export type ShopOptions = Readonly<{
   machines: number;
-  /** How many of them are said to be always on (the first ones). */
+  /** The first this many machines are pinned as always on. */
   pinned: number;
   seed: number;
   rules: PolicyRules;
@@ -51,13 +51,13 @@ export class Shop {
   readonly random: Random;
   now = 0;
   readonly #rosters: RosterHistory;
-  /** What somebody wants of the roster, asked again until it is so. */
+  /** Roster changes that are retried until they take effect. */
   #wishes: Wish[] = [];
   #commands = 0;
 
   readonly #rules: PolicyRules;
 
-  /** Everybody is off, and only the first machine belongs. */
+  /** Starts with all machines off and only the first as a member. */
   constructor({ machines, pinned, seed, rules }: ShopOptions) {
     this.#rules = rules;
     this.random = new Random(seed);
@@ -70,7 +70,7 @@ export class Shop {
     for (const { id } of this.machines.slice(0, pinned)) this.#wishPinned(id);
   }
 
-  /** A machine leads whom a majority of those who vote can hear, and has taken over in full. */
+  /** The leader, if it can reach a quorum and has committed in its term. */
   get writer(): ShopMachine | null {
     const able = this.machines.find((machine) => {
       const { view, leads } = machine.node;
@@ -134,7 +134,7 @@ export class Shop {
     }
   }
 
-  /** A unit of the core's time, on whatever is awake. */
+  /** Advances Raft by one tick on every machine that is awake. */
   tick(): void {
     for (const { isOn, node } of this.machines) if (isOn) node.step({ type: 'tick' });
     this.cluster.settle();
@@ -142,7 +142,7 @@ export class Shop {
       if (node.machine.index - (node.disk.snapshot?.meta.index ?? 0) >= COMPACT) node.compact();
   }
 
-  /** What runs beside the core, a few times a second. */
+  /** Runs the voter managers, pending shutdowns and roster requests. */
   look(): void {
     for (const machine of this.machines) if (machine.isOn) machine.steward.tick();
     this.cluster.settle();
@@ -187,7 +187,7 @@ export class Shop {
       if (this.connected(machine).has(other.id)) other.steward.quits(machine.id, quitting);
   }
 
-  /** Links to everybody in reach come up, each side with its hello. */
+  /** Connects the machine to all reachable peers and exchanges hellos. */
   #linked(machine: ShopMachine): void {
     for (const other of this.machines) {
       if (!this.connected(machine).has(other.id)) continue;
@@ -207,7 +207,7 @@ export class Shop {
       if (id !== machine.id) machine.node.step({ type: 'disconnected', peer: id });
   }
 
-  /** In the middle of whatever it does: some of it is sent, some of it on disks. */
+  /** Crashes the machine with only some messages delivered and some writes synced. */
   #crash(machine: ShopMachine): void {
     const { cluster, random } = this;
     if (random.chance(0.5))
@@ -252,7 +252,7 @@ export class Shop {
     });
   }
 
-  /** By a machine that leads; else nothing happens. */
+  /** Has no effect unless the machine is the leader. */
   #append({ id }: ShopMachine, command: RosterCommand): void {
     this.cluster.submit(id, [encodeRosterCommand(command, this.now, ++this.#commands)]);
   }

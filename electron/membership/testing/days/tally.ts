@@ -1,23 +1,23 @@
-/** Counts hours: who was on, whether anybody could write, and what could have been. */
+/** Measures actual write availability against what was possible. */
 import type { Configuration } from '../../../raft/types.ts';
 import { atLeast, bestFixed, bestPossible, type Slice } from './bound.ts';
 import type { Shop } from './shop.ts';
 
-/** Times in ms, from when three vote: until then the founder goes on alone, whatever the rules are. */
+/** Times in ms, counted from when there are three voters. Before that the policy makes no difference. */
 export type Hours = Readonly<{
   total: number;
-  /** At least one, and at least two, were on and in reach. */
+  /** Time with at least one, and at least two, machines reachable. */
   oneOn: number;
   twoOn: number;
-  /** Somebody could write. */
+  /** Time in which writes were possible. */
   writable: number;
-  /** What nobody could do better (`bound.ts`). */
+  /** The upper bound (see `upper-bound.ts`). */
   best: number;
-  /** Three that never change, chosen with hindsight. */
+  /** With the best three fixed voters, chosen with hindsight. */
   bestFixedThree: number;
-  /** Everybody votes, always. */
+  /** With every machine as a permanent voter. */
   majorityOfAll: number;
-  /** The longest with two or more on and nobody who could write. */
+  /** Longest write outage with two or more machines on. */
   longestWait: number;
 }>;
 
@@ -32,7 +32,10 @@ export class Tally {
     this.#shop = shop;
   }
 
-  /** So it is for so long. @returns whether two or more begin to wait */
+  /**
+   * Records that the current state lasts for `ms`.
+   * @returns whether an outage with two or more machines on has just begun
+   */
   take(ms: number, { voters }: Configuration): boolean {
     if (ms === 0 || (voters.length === 1 && this.#slices.length === 0)) return false;
     const { machines, writer } = this.#shop;
@@ -45,7 +48,7 @@ export class Tally {
     return isWaiting && this.#wait === ms;
   }
 
-  /** @param sizes how many vote at a time */
+  /** @param sizes allowed numbers of voters */
   hours(sizes: readonly number[]): Hours {
     const slices = this.#slices;
     const { length } = this.#shop.machines;

@@ -1,4 +1,4 @@
-/** What happens to the machines of a shop from day to day, drawn from a seed: who is on when, and how it goes. */
+/** Generates a seeded schedule of power and network events for a shop's machines. */
 import type { Random } from '../../../raft/testing/random.ts';
 
 export const MINUTE = 60_000;
@@ -6,35 +6,35 @@ export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
 export type Happening = Readonly<{
-  /** Ms since Monday, 0:00. */
+  /** Milliseconds since Monday 00:00. */
   at: number;
   machine: number;
   kind:
     | 'on'
-    /** In good order: it says so, and has three seconds to give away what it holds. */
+    /** Graceful: the machine announces it and waits briefly to be replaced. */
     | 'shutDown'
-    /** kill -9, a plug that is pulled, a power cut. */
+    /** kill -9 or loss of power. */
     | 'crash'
     | 'sleep'
     | 'wake'
-    /** It goes on, and nobody reaches it: another address, a cable. */
+    /** The machine keeps running but is unreachable. */
     | 'unplug'
     | 'plug'
-    /** Somebody at another machine says that this one is gone for good. */
+    /** A user on another machine removes this one from the shop. */
     | 'remove';
 }>;
 
 export type TimetableOptions = Readonly<{
   days: number;
   machines: number;
-  /** How many of them are never switched off (the first ones). */
+  /** The first this many machines are never switched off. */
   alwaysOn: number;
 }>;
 
-/** A machine is on, and awake, from here to there. */
+/** A period in which a machine is on and awake. */
 type Stretch = { from: number; to: number; start: 'on' | 'wake'; end: 'shutDown' | 'crash' | 'sleep' };
 
-/** In the order of time. */
+/** Returns the events in order of time. */
 export function drawTimetable(options: TimetableOptions, random: Random): readonly Happening[] {
   const { days, machines, alwaysOn } = options;
   const end = days * DAY;
@@ -63,7 +63,9 @@ function always(end: number): Stretch {
   return { from: 0, to: end, start: 'on', end: 'shutDown' };
 }
 
-/** Of a laptop, which sleeps over lunch and at night, or of a workstation that is switched off in the evening. */
+/**
+ * Uptime of a laptop that sleeps at lunch and overnight, or of a desktop that is switched off each evening.
+ */
 function drawWeeks(
   machine: number,
   days: number,
@@ -76,7 +78,7 @@ function drawWeeks(
   for (let day = 0; day < days; day++) {
     const weekday = day % 7;
     const here = weekday < 5 ? diligence : weekday === 5 ? 0.15 : 0.03;
-    // On the first day everybody is let in.
+    // All machines join on the first day.
     const comes = random.chance(here) || day === 0;
     if (isAbsent(day) || !comes) continue;
     const from = day * DAY + random.between(8 * HOUR, 9 * HOUR);
@@ -85,7 +87,7 @@ function drawWeeks(
     const sleepsAtNight = isLaptop && stretches.length > 0 && stretches.at(-1)?.end === 'sleep';
     const start = sleepsAtNight ? 'wake' : 'on';
     const end = isLaptop && random.chance(0.8) ? 'sleep' : random.chance(0.15) ? 'crash' : 'shutDown';
-    // Who stayed over night did not come in the morning.
+    // Skip the day if the machine stayed on overnight.
     if (from < (stretches.at(-1)?.to ?? -1) + HOUR) continue;
     const lunch = from + random.between(3 * HOUR, 4 * HOUR);
     const back = lunch + random.between(20 * MINUTE, HOUR);
@@ -96,7 +98,7 @@ function drawWeeks(
   return stretches;
 }
 
-/** kill -9 now and then, and back within a few minutes. */
+/** Adds occasional crashes, each followed by a restart within minutes. */
 function withCrashes(stretches: readonly Stretch[], random: Random): Stretch[] {
   return stretches.flatMap((one) => {
     const perStretch = Math.min(1, (one.to - one.from) / (30 * 9 * HOUR));
@@ -119,14 +121,14 @@ function before(one: Stretch, at: number): Stretch[] {
 
 function told(machine: number, stretches: readonly Stretch[], end: number): Happening[] {
   return stretches.flatMap(({ from, to, start, end: how }, n): Happening[] => {
-    // Whoever crashed does not wake up but starts.
+    // After a crash the machine boots instead of waking.
     const woke = start === 'wake' && stretches[n - 1]?.end === 'sleep';
     const begins: Happening = { at: from, machine, kind: woke ? 'wake' : 'on' };
     return to >= end ? [begins] : [begins, { at: to, machine, kind: how }];
   });
 }
 
-/** Another address from the router, a cable that somebody trips over: half a minute without links. */
+/** Generates short network outages, such as an address change or a pulled cable. */
 function drawBlips(machine: number, stretches: readonly Stretch[], random: Random): Happening[] {
   return stretches.flatMap(({ from, to }): Happening[] => {
     if (!random.chance(0.05) || to - from < HOUR) return [];

@@ -1,15 +1,15 @@
-/** What stands behind a command's name, taken apart word by word. */
+/** Parses the arguments of a scenario command. */
 import type { Configuration, Message, NodeId, Term } from '../../types.ts';
 
-/** The text is no scenario; `message` says in which line and why. */
+/** The scenario is invalid. `message` gives the line and the reason. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 }
 
-/** Which messages are meant: from whom, to whom, of which type; null is any. */
+/** Selects messages by sender, recipient and type. Null matches any. */
 export type Path = Readonly<{ from: NodeId | null; to: NodeId | null; type: Message['type'] | null }>;
 
-/** All of them, or it does not compile. */
+/** A record, so that the compiler checks that it is exhaustive. */
 const TYPES: Readonly<Record<Message['type'], true>> = {
   preVote: true,
   preVoteReply: true,
@@ -38,30 +38,30 @@ export class Arguments {
     this.#words = [...words];
   }
 
-  /** A node that has to be named. */
+  /** Consumes a required node id. */
   node(): NodeId {
     return nodeOf(this.#words.shift() ?? '');
   }
 
-  /** All nodes that are named from here on. */
+  /** Consumes consecutive node ids. */
   nodes(): readonly NodeId[] {
     const names: NodeId[] = [];
     while (NODE.test(this.#words[0] ?? '')) names.push(this.node());
     return names;
   }
 
-  /** A whole number, or that one where none is given. */
+  /** Consumes an optional integer. */
   count(otherwise: number): number {
     if (!/^\d+$/.test(this.#words[0] ?? '')) return otherwise;
     return Number(this.#words.shift());
   }
 
-  /** Any word, or null at the end. */
+  /** Consumes the next word, or returns null at the end. */
   word(): string | null {
     return this.#words.shift() ?? null;
   }
 
-  /** `FROM>TO`, each a node or `*`, and a type of message, both of which may be left out. */
+  /** Consumes an optional `FROM>TO` (each a node or `*`) and an optional message type. */
   path(): Path {
     const match = PATH.exec(this.#words[0] ?? '');
     if (match !== null) this.#words.shift();
@@ -71,55 +71,55 @@ export class Arguments {
     return { from: named(match?.[1]), to: named(match?.[2]), type };
   }
 
-  /** `name=value`, taken out from wherever it stands; null where it does not. */
+  /** Consumes `name=value` at any position, or returns null if it is absent. */
   value(name: string): string | null {
     const at = this.#words.findIndex((word) => word.startsWith(`${name}=`));
     return at === -1 ? null : (this.#words.splice(at, 1)[0] ?? '').slice(name.length + 1);
   }
 
-  /** A value that is a whole number. */
+  /** Like `value`, for integers. */
   number(name: string): number | null {
     const value = this.value(name);
     if (value === null) return null;
-    if (!/^\d{1,9}$/.test(value)) throw new ScenarioError(`${name}=${value}: that is no whole number`);
+    if (!/^\d{1,9}$/.test(value)) throw new ScenarioError(`${name}=${value}: expected a whole number`);
     return Number(value);
   }
 
-  /** A word that stands for itself, taken out from wherever it stands. */
+  /** Consumes a flag at any position. */
   flag(name: string): boolean {
     const at = this.#words.indexOf(name);
     if (at !== -1) this.#words.splice(at, 1);
     return at !== -1;
   }
 
-  /** Nothing may be left. */
+  /** Throws if any arguments remain. */
   end(): void {
-    if (this.#words.length > 0) throw new ScenarioError(`“${this.#words.join(' ')}” is not understood here`);
+    if (this.#words.length > 0) throw new ScenarioError(`“${this.#words.join(' ')}” is not a valid argument`);
   }
 }
 
 export function nodeOf(word: string): NodeId {
-  if (!NODE.test(word)) throw new ScenarioError(`“${word}” is no node: they are n1 to n9`);
+  if (!NODE.test(word)) throw new ScenarioError(`“${word}” is not a node id (n1 to n9)`);
   return word;
 }
 
-/** `n1,n2`, or nothing. */
+/** Parses a possibly empty list such as `n1,n2`. */
 export const nodesOf = (text: string): readonly NodeId[] => (text === '' ? [] : text.split(',').map(nodeOf));
 
-/** `1,1,2(n1+n2|n1;n3)`: the terms of a log, and where an entry is a configuration, that. */
+/** Parses a log such as `1,1,2(n1+n2|n1;n3)`: one term per entry, with configurations in parentheses. */
 export function logOf(
   text: string,
 ): readonly Readonly<{ term: Term; configuration: Configuration | null }>[] {
   if (text === '') return [];
   return text.split(',').map((item) => {
     const match = ENTRY.exec(item);
-    if (match === null) throw new ScenarioError(`“${item}” is no entry of a log`);
+    if (match === null) throw new ScenarioError(`“${item}” is not a valid log entry`);
     const [, term, who] = match;
     return { term: Number(term), configuration: who === undefined ? null : configurationOf(who) };
   });
 }
 
-/** `VOTERS|OUTGOING;LEARNERS`, each with `+` between the names; the latter two may be left out. */
+/** Parses `VOTERS[|OUTGOING][;LEARNERS]`, with `+` between node ids. */
 function configurationOf(text: string): Configuration {
   const [voting = '', learners = ''] = text.split(';');
   const [voters = '', outgoing = ''] = voting.split('|');

@@ -1,6 +1,6 @@
 /**
- * Consensus told as text, in the manner of etcd-io/raft's data-driven tests: a command a line, and below it,
- * indented, what it brings about. The language: docs/scenarios.md.
+ * Runs text scenarios in the style of etcd-io/raft's data-driven tests: one command per line, followed by its
+ * indented output.
  */
 import { InvariantError } from '../../core.ts';
 import { Violation } from '../violation.ts';
@@ -9,12 +9,11 @@ import { VERBS } from './verbs.ts';
 import { ScenarioWorld } from './world.ts';
 
 /**
- * Runs a scenario.
- *
- * @param text with its output or without: lines that begin with a space are not read
- * @returns the same text with the output that it has now. Where a rule of consensus is broken (every one that the
- *   simulator checks is checked here, too), a line says so and what follows is not run.
- * @throws ScenarioError if it is none; the message names the line
+ * Runs a scenario with all of the simulator's safety checks.
+ * @param text the scenario; indented lines are ignored
+ * @returns the scenario with fresh output. A violation is reported in the output and skips the remaining
+ * commands.
+ * @throws ScenarioError with the line number if the scenario is invalid
  */
 export function runScenario(text: string): string {
   const world = new ScenarioWorld();
@@ -42,7 +41,7 @@ function perform(world: ScenarioWorld, line: string): void {
   const [name, ...words] = line.replace(/#.*/, '').trim().split(/\s+/);
   if (name === undefined || name === '') return;
   const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
-  if (verb === undefined) throw new ScenarioError(`there is no command “${name}”`);
+  if (verb === undefined) throw new ScenarioError(`unknown command “${name}”`);
   const given = new Arguments(words);
   verb.run(world, given);
   given.end();

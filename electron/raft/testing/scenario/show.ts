@@ -1,4 +1,4 @@
-/** Nodes, messages and what happens to them, as a scenario's output shows it. */
+/** Formats nodes, messages and effects for scenario output. */
 import type { Configuration, Effect, Entry, Index, Message, Term } from '../../types.ts';
 import type { Packet } from '../network.ts';
 import type { SimNode } from '../node.ts';
@@ -6,7 +6,7 @@ import type { SimNode } from '../node.ts';
 /** `3/t2`: index 3, term 2. */
 const at = ({ index, term }: Readonly<{ index: Index; term: Term }>): string => `${index}/t${term}`;
 
-/** One line: role, term, vote, log and how much of it is durable and committed, who takes part. */
+/** One line with role, term, vote, log, durable and commit indexes, and configuration. */
 export function showNode(node: SimNode): string {
   const { id, view, up, disk } = node;
   if (!up) return `${id} is off`;
@@ -24,7 +24,7 @@ export function showNode(node: SimNode): string {
   ].join(', ');
 }
 
-/** Runs of one term together: `1-3/t1 4/t2`; what only a snapshot holds is `[..3/t1]`. */
+/** Groups entries by term: `1-3/t1 4/t2`. A snapshot appears as `[..3/t1]`. */
 function showLog({ view, mirror }: SimNode): string {
   const runs: { from: Index; to: Index; term: Term }[] = [];
   for (let index = mirror.base + 1; index <= view.lastIndex; index++) {
@@ -70,7 +70,7 @@ function fieldsOf(message: Message): readonly (readonly [string, string])[] {
   });
 }
 
-/** What a reader wants to see happen; null: what is told otherwise, or too often. */
+/** Returns null for effects that are too noisy or shown elsewhere. */
 export function showEffect({ id }: SimNode, effect: Effect, nameOf: (ref: number) => string): string | null {
   switch (effect.type) {
     case 'leadership': {

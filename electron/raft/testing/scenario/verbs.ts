@@ -1,4 +1,4 @@
-/** Every command of the language: how it is written, what it is for, and what it does. */
+/** The commands of the scenario language, each with its usage, description and implementation. */
 import { type Arguments, logOf, nodesOf, ScenarioError } from './arguments.ts';
 import { showNode, showPacket } from './show.ts';
 import type { ScenarioWorld } from './world.ts';
@@ -9,7 +9,7 @@ export type Verb = Readonly<{
   run: (world: ScenarioWorld, given: Arguments) => void;
 }>;
 
-/** Settings of `nodes`, by the name of the core's option. */
+/** Maps the settings of `nodes` to core options. */
 const SETTINGS = {
   election: 'electionTicks',
   heartbeat: 'heartbeatTicks',
@@ -22,7 +22,7 @@ const SETTINGS = {
   stall: 'stalledDiskTicks',
 } as const;
 
-/** Ticks a node until it asks for office, or at most for two timeouts. */
+/** Ticks a node until it campaigns, for at most two election timeouts. */
 function campaign(world: ScenarioWorld, given: Arguments): void {
   const node = world.node(given.node());
   const asks = () => node.view.role !== 'follower';
@@ -34,20 +34,20 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   nodes: {
     usage:
       'nodes VOTERS [LEARNERS] [election=10] [heartbeat=2] [window=8] [windowBytes=N] [appendBytes=N] [uncommittedBytes=N] [keep=3] [chunk=100] [stall=30]',
-    does: 'The first command: so many voters, and so many learners after them. They are called n1, n2, … Times are in ticks.',
+    does: 'Must come first. Creates the voters, then the learners, named n1, n2, … Times are in ticks.',
     run: (world, given) => {
       const entries = Object.entries(SETTINGS).flatMap(([name, option]) => {
         const value = given.number(name);
         return value === null ? [] : [[option, value] as const];
       });
       const size = given.count(0);
-      if (size === 0) throw new ScenarioError('how many voters?');
+      if (size === 0) throw new ScenarioError('expected the number of voters');
       world.found({ size, learners: given.count(0), ...Object.fromEntries(entries) });
     },
   },
   disk: {
     usage: 'disk NODE [term=N] [vote=NODE] [log=TERM,TERM,…] [commit=N] [damaged]',
-    does: 'What is on its disk before it starts. An entry is a term, as in log=1,1,2; one that changes who takes part is 2(VOTERS), 2(VOTERS;LEARNERS) or, joint, 2(VOTERS|OUTGOING), with + between names, as in 2(n1+n2).',
+    does: 'Sets the initial disk contents. Entries are given by term, as in log=1,1,2; a configuration entry is 2(VOTERS), 2(VOTERS;LEARNERS) or, joint, 2(VOTERS|OUTGOING), with + between names, as in 2(n1+n2).',
     run: (world, given) => {
       const id = given.node();
       const log = logOf(given.value('log') ?? '');
@@ -63,7 +63,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   tick: {
     usage: 'tick NODE… [TICKS]',
-    does: 'Time passes on these, one tick or so many; on nobody else.',
+    does: 'Advances only these nodes by TICKS (default 1).',
     run: (world, given) => {
       const ids = given.nodes();
       for (let left = given.count(1); left > 0; left--)
@@ -72,7 +72,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   run: {
     usage: 'run TICKS [NODE…]',
-    does: 'So many times, a tick on these nodes, or on all, and then `settle`.',
+    does: 'Repeats TICKS times: tick these nodes (default all), then `settle`.',
     run: (world, given) => {
       const ticks = given.count(1);
       const named = given.nodes().map((id) => world.node(id).id);
@@ -84,7 +84,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   campaign: {
     usage: 'campaign NODE',
-    does: 'Time passes on it, a follower, until it asks for office.',
+    does: 'Ticks a follower until it campaigns.',
     run: campaign,
   },
   elect: {
@@ -97,19 +97,19 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   propose: {
     usage: 'propose NODE TEXT…',
-    does: 'It is asked to append these commands, in one go. Each TEXT is used once in a scenario.',
+    does: 'Proposes the commands as one batch. Each TEXT must be unique in the scenario.',
     run: (world, given) => {
       const { id } = world.node(given.node());
       const texts: string[] = [];
       for (let text = given.word(); text !== null; text = given.word()) texts.push(text);
-      if (texts.length === 0) throw new ScenarioError('what?');
+      if (texts.length === 0) throw new ScenarioError('expected at least one command');
       world.call(texts.join(' '));
       world.cluster.submit(id, texts);
     },
   },
   read: {
     usage: 'read NODE [NAME]',
-    does: 'It is asked for an index at which a read is linearizable. NAME is how the output calls it.',
+    does: 'Requests a linearizable read. NAME labels it in the output.',
     run: (world, given) => {
       const { id } = world.node(given.node());
       world.call(given.word() ?? 'the read');
@@ -118,7 +118,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   change: {
     usage: 'change NODE voters=A,B,… [learners=C,…] [basedOn=INDEX]',
-    does: 'It is asked to change who takes part, as decided on the configuration of that index, or on its newest.',
+    does: 'Requests a membership change based on the configuration at INDEX (default the latest).',
     run: (world, given) => {
       const { id } = world.node(given.node());
       const voters = nodesOf(given.value('voters') ?? '');
@@ -130,7 +130,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   transfer: {
     usage: 'transfer NODE TO',
-    does: 'It is asked to hand over to TO.',
+    does: 'Transfers leadership to TO.',
     run: (world, given) => {
       const { id } = world.node(given.node());
       world.cluster.transfer(id, world.node(given.node()).id);
@@ -138,27 +138,27 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   stepDown: {
     usage: 'stepDown NODE',
-    does: 'It is about to sleep.',
+    does: 'Tells the node that it is about to be suspended.',
     run: (world, given) => world.node(given.node()).step({ type: 'stepDown' }),
   },
   listen: {
     usage: 'listen NODE',
-    does: 'It has just woken.',
+    does: 'Tells the node that it has just resumed.',
     run: (world, given) => world.node(given.node()).step({ type: 'listen' }),
   },
   compact: {
     usage: 'compact NODE',
-    does: 'It writes a snapshot of what it has applied; `sync` or `settle` makes it durable.',
+    does: 'Takes a snapshot of the applied state; `sync` or `settle` makes it durable.',
     run: (world, given) => world.node(given.node()).compact(),
   },
   join: {
     usage: 'join',
-    does: 'One more node is switched on, with an empty disk; nobody has heard of it.',
+    does: 'Starts a new node with an empty disk, outside the configuration.',
     run: (world) => world.lines.push(`${world.cluster.join().id} is on`),
   },
   deliver: {
     usage: 'deliver [FROM>TO] [TYPE] [COUNT]',
-    does: 'Messages that are under way now arrive, held or not, oldest first: all that are meant, or so many. FROM and TO are nodes or *.',
+    does: 'Delivers COUNT (default all) matching in-flight messages, oldest first, even if held. FROM and TO are nodes or *.',
     run: (world, given) => {
       const meant = world.meant(given.path());
       const count = given.count(meant.length);
@@ -168,7 +168,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   drop: {
     usage: 'drop [FROM>TO] [TYPE]',
-    does: 'Messages that are under way now are lost.',
+    does: 'Drops matching in-flight messages.',
     run: (world, given) => {
       const meant = new Set(world.meant(given.path()));
       world.cluster.network.lose((packet) => meant.has(packet));
@@ -177,7 +177,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   duplicate: {
     usage: 'duplicate [FROM>TO] [TYPE]',
-    does: 'Messages that are under way now will arrive twice: the second ones after all others.',
+    does: 'Duplicates matching in-flight messages. The copies are queued last.',
     run: (world, given) => {
       const meant = world.meant(given.path());
       for (const packet of meant) world.cluster.network.send({ ...packet });
@@ -186,17 +186,17 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   hold: {
     usage: 'hold [FROM>TO] [TYPE]',
-    does: '`settle` leaves such messages under way from now on.',
+    does: '`settle` stops delivering matching messages.',
     run: (world, given) => void world.held.push(given.path()),
   },
   release: {
     usage: 'release',
-    does: 'No messages are held any more.',
+    does: 'Releases all held messages.',
     run: (world) => void world.held.splice(0),
   },
   cut: {
     usage: 'cut FROM>TO',
-    does: 'What is sent there from now on is lost. FROM and TO are nodes or *.',
+    does: 'Drops all future messages in this direction. FROM and TO are nodes or *.',
     run: (world, given) => {
       const { from, to } = given.path();
       for (const one of world.cluster.nodes)
@@ -207,27 +207,27 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   mend: {
     usage: 'mend',
-    does: 'Nothing is cut any more.',
+    does: 'Restores all cut links.',
     run: (world) => world.cluster.network.mend(),
   },
   disconnect: {
     usage: 'disconnect NODE NODE',
-    does: 'The connection between them closes: both learn of it, and what was under way on it is lost.',
+    does: 'Closes the connection: both nodes are notified and its in-flight messages are lost.',
     run: (world, given) => world.cluster.disconnect(world.node(given.node()).id, world.node(given.node()).id),
   },
   holdDisk: {
     usage: 'holdDisk NODE',
-    does: '`settle` leaves its writes unfinished from now on.',
+    does: '`settle` stops syncing this disk.',
     run: (world, given) => void world.heldDisks.add(world.node(given.node()).id),
   },
   releaseDisk: {
     usage: 'releaseDisk NODE',
-    does: 'Its disk is as any other again.',
+    does: 'Releases a held disk.',
     run: (world, given) => void world.heldDisks.delete(world.node(given.node()).id),
   },
   sync: {
     usage: 'sync NODE [WRITES]',
-    does: 'Its disk finishes so many of its oldest writes, or all, held or not.',
+    does: 'Completes the oldest WRITES (default all), even if the disk is held.',
     run: (world, given) => {
       const node = world.node(given.node());
       node.sync(given.count(Infinity));
@@ -236,7 +236,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   crash: {
     usage: 'crash NODE [kept=WRITES]',
-    does: 'It loses its power; of its unfinished writes the disk kept so many of the oldest, or none. Its connections close.',
+    does: 'Cuts the power and closes all connections. The oldest WRITES unsynced writes survive (default none).',
     run: (world, given) => {
       const { id } = world.node(given.node());
       world.cluster.crash(id, given.number('kept') ?? 0);
@@ -244,7 +244,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   wipe: {
     usage: 'wipe NODE',
-    does: 'It loses its power and everything on its disk.',
+    does: 'Crashes the node and erases its disk.',
     run: (world, given) => {
       const node = world.node(given.node());
       world.cluster.crash(node.id);
@@ -253,17 +253,17 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   restart: {
     usage: 'restart NODE',
-    does: 'It is switched on again, with what is on its disk.',
+    does: 'Restarts the node from its disk.',
     run: (world, given) => world.node(given.node()).start(),
   },
   settle: {
     usage: 'settle',
-    does: 'Messages arrive and writes are finished, oldest first, but for what is held, until nothing is left. No time passes.',
+    does: 'Delivers messages and completes writes, oldest first, until only held ones remain. No time passes.',
     run: (world) => world.settle(),
   },
   state: {
     usage: 'state [NODE…]',
-    does: 'Shows these nodes, or all.',
+    does: 'Prints these nodes (default all).',
     run: (world, given) => {
       const named = given.nodes();
       const nodes = named.length === 0 ? world.cluster.nodes : named.map((id) => world.node(id));
@@ -272,7 +272,7 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
   messages: {
     usage: 'messages [FROM>TO] [TYPE]',
-    does: 'Shows what is under way.',
+    does: 'Prints matching in-flight messages.',
     run: (world, given) => {
       const meant = world.meant(given.path());
       world.lines.push(...(meant.length === 0 ? ['none'] : meant.map(showPacket)));

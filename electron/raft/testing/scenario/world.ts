@@ -1,4 +1,4 @@
-/** The cluster that a scenario plays with: which messages and disks are held, and what it says of what happens. */
+/** The state of a running scenario: its cluster, held messages and disks, and output. */
 import type { Configuration, Entry, NodeId } from '../../types.ts';
 import { Cluster, type ClusterSettings } from '../cluster.ts';
 import { SimDisk } from '../disk.ts';
@@ -7,7 +7,7 @@ import type { SimNode } from '../node.ts';
 import { type Path, ScenarioError } from './arguments.ts';
 import { showEffect } from './show.ts';
 
-/** What is on a node's disk before it starts. */
+/** A node's initial disk contents. */
 export type DiskContents = Readonly<{
   term: number;
   vote: NodeId | null;
@@ -17,7 +17,7 @@ export type DiskContents = Readonly<{
 }>;
 
 export class ScenarioWorld {
-  /** What happened since this was last emptied. */
+  /** Output not yet collected. */
   lines: string[] = [];
   readonly heldDisks = new Set<NodeId>();
   readonly held: Path[] = [];
@@ -26,16 +26,16 @@ export class ScenarioWorld {
   #settings: ClusterSettings | null = null;
   #cluster: Cluster | null = null;
 
-  /** Says how many there are and how they are set. */
+  /** Sets the cluster's size and options. */
   found(settings: ClusterSettings): void {
-    if (this.#settings !== null) throw new ScenarioError('there are nodes already');
+    if (this.#settings !== null) throw new ScenarioError('nodes are already defined');
     this.#settings = settings;
   }
 
-  /** Gives a node's disk its contents; the first other command starts all nodes. */
+  /** Sets a node's initial disk. Any other command starts the nodes. */
   write(id: NodeId, { term, vote, commit, log, damaged }: DiskContents): void {
     if (this.#cluster !== null)
-      throw new ScenarioError('the nodes have started: their disks are their own now');
+      throw new ScenarioError('the nodes have started: disks can no longer be set');
     const disk = new SimDisk();
     const entries = log.map((one, i): Entry => {
       const data = `${i + 1}/t${one.term}`;
@@ -58,7 +58,7 @@ export class ScenarioWorld {
     this.#cluster ??= new Cluster({
       ...this.#settings,
       disks: this.#disks,
-      // Every timeout is as short as it may be: time passes where the scenario says.
+      // Always use the shortest timeout, so that the scenario controls the timing.
       draw: () => 0,
       observe: (node, effect) => {
         const line = showEffect(node, effect, (ref) => this.#questions.get(ref) ?? `question ${ref}`);
@@ -68,19 +68,19 @@ export class ScenarioWorld {
     return this.#cluster;
   }
 
-  /** @throws ScenarioError if there is none of that name */
+  /** @throws ScenarioError if there is no such node */
   node(id: NodeId): SimNode {
     const found = this.cluster.nodes.find((node) => node.id === id);
-    if (found === undefined) throw new ScenarioError(`there is no ${id}`);
+    if (found === undefined) throw new ScenarioError(`unknown node ${id}`);
     return found;
   }
 
-  /** What a question is called in the output; to be said before it is asked. */
+  /** Labels the next request in the output. */
   call(name: string): void {
     this.#questions.set(this.cluster.clients.nextRef, name);
   }
 
-  /** Messages under way that are meant, oldest first. */
+  /** Matching in-flight messages, oldest first. */
   meant(path: Path): readonly Packet[] {
     return this.cluster.network.underWay.filter((packet) => isMeant(path, packet));
   }
@@ -89,7 +89,7 @@ export class ScenarioWorld {
     this.cluster.deliver(this.cluster.network.underWay.indexOf(packet));
   }
 
-  /** Delivers and syncs what is not held, oldest first, until nothing is left. */
+  /** Delivers and syncs everything that is not held, oldest first. */
   settle(): void {
     this.cluster.settle({
       packet: (packet) => this.held.some((path) => isMeant(path, packet)),

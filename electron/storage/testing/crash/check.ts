@@ -1,4 +1,4 @@
-/** Opens what a crash has left and compares it with what is known to have been written. */
+/** Opens a crashed data directory and compares it with the model. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Entry } from '../../../raft/types.ts';
 import { openStorage } from '../../open.ts';
@@ -7,16 +7,16 @@ import type { Storage } from '../../types.ts';
 import { type Known, possible, shown } from './known.ts';
 import { OPTIONS, recordOf } from './life.ts';
 
-/** What is there is not what was promised. */
+/** The recovered state breaks the durability guarantee. */
 export class Lost extends Error {
-  override readonly name = 'Lost';
+  override readonly name = 'DataLossError';
 }
 
 type Shown = ReturnType<typeof shown>;
 
 /**
- * @param then `goOn`: an entry is appended to what was found, and both have to be there the next time
- * @throws Lost; StorageError where it does not even open
+ * @param then with `goOn`, also appends an entry and checks the state again after reopening
+ * @throws DataLossError, or StorageError if the directory does not open
  */
 export async function check(
   directory: string,
@@ -27,7 +27,7 @@ export async function check(
     const { findings, ...what } = storage.opened;
     const expected = possible(known).map(shown);
     if (!expected.some((one) => isDeepStrictEqual(one, what)))
-      throw new Lost(`opened to ${brief(what)} and not to one of ${expected.map(brief).join(' | ')}`);
+      throw new Lost(`recovered ${brief(what)}, expected one of ${expected.map(brief).join(' | ')}`);
     if (findings.length > 0 && !what.damaged)
       throw new Lost(`found ${findings.map(({ message }) => message).join(' ')}`);
     const records = await recordsOf(storage);
@@ -42,7 +42,7 @@ export async function check(
     const again = { ...storage.opened, findings: [] };
     const wanted = { ...found, findings: [], hardState, entries: [...found.entries, ...entries] };
     if (!isDeepStrictEqual(again, wanted))
-      throw new Lost(`went on to ${brief(again)} and not to ${brief(wanted)}`);
+      throw new Lost(`after an append got ${brief(again)}, expected ${brief(wanted)}`);
     return Promise.resolve();
   });
 }

@@ -1,9 +1,7 @@
 /**
- * What a power failure may leave of a record of file operations. Pure.
- *
- * The model is the one that POSIX promises and nothing more: bytes are durable once a sync of their file that began
- * after them has ended; a name (of a creation, a renaming, a removal) once a sync of its directory has. Of
- * everything else any part may be there: nothing, all, a beginning, or room without its bytes.
+ * Computes the files that a power failure could leave after a trace of file operations. Pure.
+ * Assumes only what POSIX guarantees: data is durable once a later sync of its file completes, and a create,
+ * rename or remove once its directory is synced. Anything else may be kept, lost, torn or zero-filled.
  */
 import { dirname } from 'node:path';
 
@@ -13,33 +11,33 @@ export type Op =
   | Readonly<{ kind: 'create'; path: string; file: FileId }>
   | Readonly<{ kind: 'mkdir'; path: string }>
   | Readonly<{ kind: 'rename'; from: string; to: string }>
-  /** A file, or a directory with all that is in it. */
+  /** Removes a file or a directory tree. */
   | Readonly<{ kind: 'remove'; path: string }>
   | Readonly<{ kind: 'write'; file: FileId; offset: number; data: Buffer }>
   | Readonly<{ kind: 'truncate'; file: FileId; size: number }>
-  /** A sync has ended; it covers the first `upto` operations. */
+  /** A completed sync that covers the first `upto` operations. */
   | Readonly<{ kind: 'sync'; file: FileId; path: string; upto: number }>
   | Readonly<{ kind: 'syncDirectory'; path: string; upto: number }>
-  /** A sync has failed. What was not durable by then may be forgotten, and no later sync writes it any more. */
+  /** A failed sync. Unsynced data may be lost, and later syncs do not write it. */
   | Readonly<{ kind: 'syncFailed'; file: FileId }>;
 
-/** What lies on a disk. Paths are relative to what was recorded; the root is `.`. */
+/** Disk contents. Paths are relative to the recorded root, which is `.`. */
 export type Files = Readonly<{ directories: ReadonlySet<string>; files: ReadonlyMap<string, Buffer> }>;
 
-/** What was there at first, all of it durable, and what happened to it. `base` files have ids from 0 on, in order. */
+/** The durable initial files and the operations on them. `base` files are numbered in order from 0. */
 export type Trace = Readonly<{ base: Files; ops: readonly Op[] }>;
 
 type Change = Extract<Op, { kind: 'write' | 'truncate' }>;
 export type Sync = Extract<Op, { kind: 'sync' | 'syncDirectory' }>;
 type Naming = Exclude<Op, Change | Sync | { kind: 'syncFailed' }>;
 
-/** What becomes of what no sync covers. `zeroed`: the file is as long as if it were there. */
+/** What happens to an unsynced write. `zeroed` extends the file without the data. */
 export type Fate = 'kept' | 'lost' | 'torn' | 'zeroed';
 
 export type Choice = Readonly<{
-  /** Of the n-th operation, on a name. */
+  /** Whether the nth operation survives, if it is a directory operation. */
   name: (n: number) => boolean;
-  /** Of the n-th operation, on bytes. */
+  /** The outcome of the nth operation, if it changes file contents. */
   bytes: (n: number) => Fate;
 }>;
 
@@ -47,8 +45,8 @@ export const ALL: Choice = { name: () => true, bytes: () => 'kept' };
 export const NONE: Choice = { name: () => false, bytes: () => 'lost' };
 
 /**
- * @param length how many operations had happened
- * @param deaf syncs that the disk takes for done and does not do
+ * @param length number of operations before the crash
+ * @param isSyncDropped selects syncs that report success but do nothing
  */
 export function afterCrash(
   { base, ops }: Trace,
@@ -81,7 +79,7 @@ export function afterCrash(
   };
 }
 
-/** Which operations on bytes a sync has made durable. */
+/** Indexes of the writes and truncations that were synced. */
 function durableBytes(ops: readonly Op[], deaf: (sync: Sync) => boolean): ReadonlySet<number> {
   const durable = new Set<number>();
   const pending = new Map<FileId, number[]>();
@@ -101,7 +99,6 @@ function durableBytes(ops: readonly Op[], deaf: (sync: Sync) => boolean): Readon
   return durable;
 }
 
-/** The directories that an operation on a name changes. */
 function placesOf(op: Naming): readonly string[] {
   return op.kind === 'rename' ? [dirname(op.from), dirname(op.to)] : [dirname(op.path)];
 }
@@ -116,7 +113,7 @@ function rename(op: Naming, names: Map<string, FileId>, directories: Set<string>
       return;
     case 'rename': {
       const file = names.get(op.from);
-      // What it would rename was never there, or is not any more.
+      // The source did not survive the crash.
       if (file === undefined) return;
       names.delete(op.from);
       names.set(op.to, file);

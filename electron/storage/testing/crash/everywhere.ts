@@ -1,4 +1,4 @@
-/** Records lives of data directories, and crashes them at every moment. */
+/** Records a workload and checks recovery from a crash after each file operation. */
 import './file-layer.ts';
 import { layFiles, readFiles, Recording } from './recording.ts';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,25 +14,24 @@ import { crashStates, fingerprint } from './states.ts';
 export type Recorded = Readonly<{
   trace: Trace;
   marks: readonly Mark[];
-  /** What the life ended with before its time. */
+  /** The error that ended the workload early, or null. */
   failure: unknown;
 }>;
 
 export type Attempted = Readonly<{
-  /** States that were opened. */
+  /** Number of crash states checked. */
   states: number;
-  /** Of them, those that a second crash left, in the middle of opening the first. */
+  /** How many of them came from a second crash during recovery. */
   again: number;
 }>;
 
-/** Drawn states for each moment, beside the plain ones. */
+/** Random crash states per operation, in addition to the uniform ones. */
 const MIXED = 2;
-/** Every so many states, what opening them does is crashed as well. */
+/** Recovery itself is crashed for every nth state. */
 const AGAIN_EVERY = 25;
 
 /**
- * In memory where the system has such a place: what survives a crash is worked out from the record, so tens of thousands of
- * real syncs would show nothing more.
+ * Uses a RAM disk if available. Crash states are computed from the trace, so real syncs would only cost time.
  */
 const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 
@@ -56,19 +55,19 @@ export function recordLife(seed: number, steps: number, fails?: Recording['fails
         (cause: unknown) => cause,
       );
       const trace = { base: recording.base, ops: recording.ops };
-      // The record says what the disk holds; else nothing that is concluded from it would mean anything.
+      // The results are meaningless unless the trace reproduces the real disk.
       if (fingerprint(afterCrash(trace, trace.ops.length, ALL)) !== fingerprint(readFiles(directory)))
-        throw new Error('the record differs from the disk');
+        throw new Error('the trace does not match the disk');
       return { trace, marks: life.marks, failure };
     }),
   );
 }
 
 /**
- * Lays out what a crash after each operation may leave, and opens it.
- * @param from the first moment
- * @param deaf syncs that the disk takes for done and does not do
- * @throws Lost
+ * Builds and checks the crash states after each operation.
+ * @param from the first crash point
+ * @param isSyncDropped selects syncs that report success but do nothing
+ * @throws DataLossError
  */
 export async function crashEverywhere(
   { trace, marks }: Recorded,
@@ -101,7 +100,10 @@ export function open(state: Files, known: Known): Promise<void> {
   });
 }
 
-/** Opens it, and whatever a crash at each moment of that leaves. @returns how many states that was */
+/**
+ * Recovers a state and checks a second crash at each point of that recovery. Returns the number of states
+ * checked.
+ */
 async function openAndCrash(state: Files, known: Known, random: Random): Promise<number> {
   const trace = await inNew((directory) => {
     layFiles(directory, state);

@@ -1,7 +1,7 @@
 /**
- * A recording file layer in this process, NeDB's writing included. To be imported before whatever is to be recorded:
- * libraries keep the functions that they find. (`electron/testing/unsynced.mjs` is the one for other processes: it
- * notes sizes and names for a power cut at the end, not bytes for one at every moment.)
+ * Patches `fs` to record this process's file operations, including NeDB's. Import it before the code under
+ * test, because libraries capture `fs` functions on load. Unlike the recorder for child processes, it records
+ * the data, so that a crash can be simulated at any point.
  */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -86,7 +86,7 @@ const hooks = {
     const missing = real.existsSync(path) ? [] : [path];
     if (missing.length > 0) place?.recording.attempt('mkdir', place.path);
     const made = await promises.mkdir(path, options);
-    // What is recorded lies in a directory that is there: at most one level is made at a time.
+    // The recorded root exists, so at most one level is created at a time.
     if (missing.length > 0 && place !== null) place.recording.ops.push({ kind: 'mkdir', path: place.path });
     return made;
   },
@@ -94,7 +94,7 @@ const hooks = {
 
 Object.assign(fs.promises, hooks);
 
-/** NeDB's way of writing a whole file. */
+/** NeDB uses this to rewrite a file. */
 fs.createWriteStream = ((path: string, options: Parameters<typeof fs.createWriteStream>[1] & object) => {
   const place = recordedAt(path);
   if (place === null) return real.createWriteStream(path, options);

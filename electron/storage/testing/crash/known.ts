@@ -1,4 +1,4 @@
-/** What somebody who wrote to a data directory knows of it: what was promised to be there, and what may be. Pure. */
+/** A pure model of a data directory: what must survive a crash and what may. */
 import type { Entry, HardState, Index, SnapshotMeta } from '../../../raft/types.ts';
 import type { Append, Opened } from '../../types.ts';
 
@@ -8,7 +8,7 @@ export type Held = Readonly<{
   base: Index;
   entries: readonly Entry[];
   snapshot: SnapshotMeta | null;
-  /** The mark that acknowledged entries may be missing. */
+  /** Whether the damage marker is set. */
   damaged: boolean;
 }>;
 
@@ -23,22 +23,27 @@ export const NOTHING: Held = {
 export type Work =
   | Readonly<{ kind: 'append'; append: Append }>
   | Readonly<{ kind: 'snapshot'; meta: SnapshotMeta }>
-  /** Another node's, in place of whatever is here. */
+  /** A snapshot from another node, which replaces the log. */
   | Readonly<{ kind: 'received'; meta: SnapshotMeta }>
-  /** Everything is put aside but term and vote; in the middle of it `marked`, then `emptied` but for the snapshot. */
+  /**
+   * `forget` quarantines all but the term and vote. Its intermediate states are `marked`, then `emptied`
+   * (only the snapshot remains).
+   */
   | Readonly<{ kind: 'forget' | 'marked' | 'emptied' | 'healed' }>;
 
-/** A piece of work was begun; with `done`, it was acknowledged. `at`: how many file operations had happened. */
+/**
+ * The start of an operation or, with `done`, its acknowledgement. `at` counts the file operations before it.
+ */
 export type Mark = Readonly<{ at: number; work: Work; done: boolean }>;
 
-/** What must be there, and what was begun since and may be there as well, in part. */
+/** The acknowledged state, and the in-flight operations that may have been partly applied. */
 export type Known = Readonly<{ held: Held; begun: readonly Work[] }>;
 
 export function knownAt(marks: readonly Mark[], operations: number, first: Held = NOTHING): Known {
   let held = first;
   let begun: readonly Work[] = [];
   for (const { at, work, done } of marks) {
-    // What was begun with the very next operation has not happened, what is acknowledged has.
+    // Ignore events after the crash point.
     if (at > operations) break;
     if (!done) begun = [...begun, work];
     else {
@@ -49,7 +54,7 @@ export function knownAt(marks: readonly Mark[], operations: number, first: Held 
   return { held, begun };
 }
 
-/** Everything that may be there, most complete last. */
+/** All valid states after a crash, the most complete last. */
 export function possible({ held, begun }: Known): readonly Held[] {
   return begun.reduce<readonly Held[]>(
     (all, work) => all.flatMap((one) => [one, ...partsOf(work).map((part) => after(one, part))]),
@@ -57,7 +62,7 @@ export function possible({ held, begun }: Known): readonly Held[] {
   );
 }
 
-/** The pieces of a work that a crash in its middle may leave: of an append, any beginning. */
+/** The partial results an interrupted operation can leave, such as any prefix of an append. */
 function partsOf(work: Work): readonly Work[] {
   if (work.kind === 'forget') return [{ kind: 'marked' }, { kind: 'emptied' }, work];
   if (work.kind !== 'append') return [work];
@@ -93,13 +98,13 @@ export function after(held: Held, work: Work): Held {
 
 const newer = (a: SnapshotMeta | null, b: SnapshotMeta) => (a !== null && a.index > b.index ? a : b);
 
-/** What opening has to show of what is held. */
+/** The state that opening storage should report. */
 export function shown(held: Held): Omit<Opened, 'findings'> {
   const { hardState, base, entries, snapshot, damaged } = held;
   const covered = snapshot?.index ?? 0;
   const rest = entries.slice(Math.max(0, covered - base));
   const last = Math.max(covered, base + entries.length);
-  // The commit index is a hint: never more than what is here, never less than the snapshot.
+  // The commit index is clamped between the snapshot index and the last index.
   const commit = Math.max(covered, Math.min(hardState.commit, last));
   return { hardState: { ...hardState, commit }, snapshot, entries: rest, damaged };
 }

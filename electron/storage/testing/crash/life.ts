@@ -1,4 +1,4 @@
-/** A data directory's life, drawn from a seed, with a note of everything that was begun and acknowledged. */
+/** A seeded random storage workload that logs when each operation starts and is acknowledged. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { trouble } from '../../../../shared/contract/troubles.ts';
 import type { Storage } from '../../types.ts';
 import { after, type Held, type Mark, NOTHING, type Work } from './known.ts';
 
-/** Segments that fill after a few writes, and no reserve: its bytes mean nothing. */
+/** Small segments, and too little free space for a reserve file, whose contents are irrelevant. */
 export const OPTIONS: StorageOptions = { segmentBytes: 1_000, freeBytes: () => Promise.resolve(1_000) };
 
 export const recordOf = (meta: SnapshotMeta): string => `state at ${meta.index} of term ${meta.term}`;
@@ -20,7 +20,7 @@ export class Life {
   readonly marks: Mark[] = [];
   readonly #directory: string;
   readonly #random: Random;
-  /** How many file operations have happened. */
+  /** Returns the number of file operations so far. */
   readonly #operations: () => number;
   #held: Held = NOTHING;
   #storage: Storage | null = null;
@@ -31,7 +31,7 @@ export class Life {
     this.#operations = operations;
   }
 
-  /** Lives for so many steps; rejects with what the storage rejects with, and closes it in any case. */
+  /** Runs `steps` random operations. Propagates storage errors and always closes the storage. */
   async live(steps: number): Promise<void> {
     try {
       this.#storage = await openStorage(this.#directory, OPTIONS);
@@ -65,7 +65,7 @@ export class Life {
       case 'vote':
         return this.#append(storage, 0, 0);
       case 'compact':
-        // As in a shop, where writing goes on meanwhile.
+        // Appends continue during compaction, as in production.
         return this.#both(this.#compact(storage), this.#append(storage, 0, 1 + random.int(3)));
       case 'receive':
         return this.#receive(storage);
@@ -92,7 +92,7 @@ export class Life {
   }
 
   get #opened(): Storage {
-    if (this.#storage === null) throw new Error('it is not open');
+    if (this.#storage === null) throw new Error('storage is not open');
     return this.#storage;
   }
 
@@ -129,7 +129,7 @@ export class Life {
     await storage.dropThrough(meta.index);
   }
 
-  /** A snapshot beyond the end of the log, in chunks. */
+  /** Receives, in two chunks, a snapshot beyond the end of the log. */
   async #receive(storage: Storage): Promise<void> {
     const term = this.#held.hardState.term;
     const meta = metaOf(this.#last + 1 + this.#random.int(5), term);
@@ -139,7 +139,7 @@ export class Life {
       await storage.storeSnapshotChunk(meta, 0, bytes.subarray(0, half), false);
       await storage.storeSnapshotChunk(meta, half, bytes.subarray(half), true);
     });
-    // What follows starts the log afresh.
+    // This append resets the log.
     await this.#append(storage, 0, this.#random.int(3));
   }
 
@@ -151,7 +151,7 @@ export class Life {
   }
 }
 
-/** The bytes of a snapshot as another node would send it; made where nothing is recorded. */
+/** Builds a snapshot file's bytes outside the recorded directory. */
 async function snapshotOf(meta: SnapshotMeta): Promise<Uint8Array> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-snapshot-'));
   try {

@@ -1,12 +1,9 @@
-/**
- * What this process does to the files of one directory, each change as it has happened, and a place to have any of it
- * fail. `file-layer.ts` notes it down here.
- */
+/** Records the file operations under one directory and lets tests inject failures. Fed by `fs-hooks.ts`. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { FileId, Files, Op } from './disk.ts';
 
-/** What is about to happen, for whoever wants it to fail. */
+/** The kinds of operation that can be made to fail. */
 export type Attempt = Exclude<Op['kind'], 'syncFailed'>;
 
 let current: Recording | null = null;
@@ -14,7 +11,10 @@ let current: Recording | null = null;
 export class Recording {
   readonly ops: Op[] = [];
   readonly base: Files;
-  /** Asked before each change; an error is what it fails with. `half`: of a write, the first half happens. */
+  /**
+   * Called before each operation; return an error to fail it. With `half`, the first half of a write
+   * succeeds.
+   */
   fails: (attempt: Attempt, path: string) => Readonly<{ error: Error; half?: boolean }> | null = () => null;
   readonly #root: string;
   readonly #ids: Map<string, FileId>;
@@ -30,9 +30,9 @@ export class Recording {
     this.#next = files.length;
   }
 
-  /** Records what happens below `root` while `work` runs; one at a time. */
+  /** Records operations under `root` while `work` runs. Recordings cannot overlap. */
   static async of<T>(root: string, work: (recording: Recording) => Promise<T>): Promise<T> {
-    if (current !== null) throw new Error('something is being recorded already');
+    if (current !== null) throw new Error('a recording is already active');
     const recording = new Recording(root);
     current = recording;
     try {
@@ -42,7 +42,7 @@ export class Recording {
     }
   }
 
-  /** The path as it is recorded; null: it lies elsewhere. */
+  /** The path relative to the root, or null if it is outside. */
   at(path: unknown): string | null {
     if (typeof path !== 'string') return null;
     const full = resolve(path);
@@ -50,7 +50,10 @@ export class Recording {
     return relative(this.#root, full) || '.';
   }
 
-  /** @returns what is to be thrown once a half of it is done; null: it goes well. @throws what it fails with at once */
+  /**
+   * Throws the injected error, if any. For a partial write, returns it for the caller to throw after writing
+   * half.
+   */
   attempt(attempt: Attempt, path: string): Error | null {
     const failure = this.fails(attempt, path);
     if (failure === null) return null;
@@ -58,7 +61,7 @@ export class Recording {
     throw failure.error;
   }
 
-  /** A file is there under that name; an empty one, where it was `truncated` or is new. */
+  /** Records that a file was opened for writing, which may create or truncate it. */
   opened(path: string, truncated: boolean): FileId {
     const known = this.#ids.get(path);
     if (known !== undefined) {
@@ -98,7 +101,7 @@ export class Recording {
   }
 }
 
-/** What lies below a directory. */
+/** Reads a directory tree. */
 export function readFiles(root: string): Files {
   const directories = new Set<string>();
   const files = new Map<string, Buffer>();
@@ -111,13 +114,13 @@ export function readFiles(root: string): Files {
   return { directories, files };
 }
 
-/** Lays files out in an empty directory. */
+/** Writes a directory tree into an empty directory. */
 export function layFiles(root: string, { directories, files }: Files): void {
   for (const path of [...directories].sort()) mkdirSync(join(root, path), { recursive: true });
   for (const [path, data] of files) writeFileSync(join(root, path), data);
 }
 
-/** What is being recorded at that path; null: nothing. */
+/** The active recording that covers this path, or null. */
 export function recordedAt(path: unknown): Readonly<{ recording: Recording; path: string }> | null {
   const at = current?.at(path) ?? null;
   return current === null || at === null ? null : { recording: current, path: at };

@@ -1,11 +1,11 @@
-/** The states that a crash at one moment of a record is tried to leave. */
+/** Chooses the disk states to test for one crash point. */
 import { createHash } from 'node:crypto';
 import type { Random } from '../../../raft/testing/random.ts';
 import { afterCrash, ALL, type Choice, type Fate, type Files, NONE, type Sync, type Trace } from './disk.ts';
 
 const everything = (name: boolean, bytes: Fate): Choice => ({ name: () => name, bytes: () => bytes });
 
-/** Of what is not synced: nothing, all, names without bytes and the other way round, all of it torn or zeroed. */
+/** Unsynced changes are all lost, all kept, kept for names or data only, all torn, or all zeroed. */
 const PLAIN: readonly Choice[] = [
   NONE,
   ALL,
@@ -15,7 +15,10 @@ const PLAIN: readonly Choice[] = [
   everything(true, 'zeroed'),
 ];
 
-/** Each different state once. @param mixed how many more, drawn change by change */
+/**
+ * Returns the distinct crash states.
+ * @param randomCount number of extra states with a random outcome per operation
+ */
 export function crashStates(
   trace: Trace,
   length: number,

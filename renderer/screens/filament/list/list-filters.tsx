@@ -7,7 +7,7 @@ import { setListFilter, setOrder, useSpoolList } from '../../../store/spool-list
 import { materialsOf } from '../../../view/filaments.ts';
 import { COLUMNS, PLACES } from '../../../view/spool-list.ts';
 
-/** What of the list is shown, how many that are, and where columns have no heads, by which it is sorted. */
+/** Filters and result count, plus sort controls for layouts without column headers. */
 export function ListFilters({ shown }: Readonly<{ shown: number }>) {
   const { t, number } = useWords();
   const all = useReplica(({ tables }) => tables.spools.size);

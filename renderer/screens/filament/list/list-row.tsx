@@ -11,12 +11,12 @@ import { useSpoolList } from '../../../store/spool-list.ts';
 import { freeMg, placeWords } from '../../../view/filaments.ts';
 import { SpoolActions } from '../spool-actions.tsx';
 
-/** A row's box was chosen; `range` from the one before it. */
+/** Called when a row's checkbox is toggled. `range` extends the selection from the previous one. */
 export type Choose = (id: string, range: boolean) => void;
 
 type ListRowProps = Readonly<{ spool: Spool; filament: Filament | undefined; choose: Choose }>;
 
-/** One spool of the list; drawn anew only where it, its product or its selection has changed. */
+/** Re-renders only when its spool, filament or selection state changes. */
 export const ListRow = memo(function ListRow({
   spool,
   filament,
@@ -99,7 +99,7 @@ function Product({ spool, filament }: Pick<ListRowProps, 'spool' | 'filament'>) 
   );
 }
 
-/** What may be unknown: an empty cell, which a narrow window leaves out. */
+/** A cell that narrow layouts hide when it is empty. */
 function Fact({ name, text }: Readonly<{ name: 'lot' | 'opened' | 'dried'; text: string }>) {
   const { t } = useWords();
   return (

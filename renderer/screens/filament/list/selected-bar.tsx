@@ -11,7 +11,10 @@ import { NOTHING, withAll } from '../../../view/selection.ts';
 import { selectedIds } from '../../../view/spool-list.ts';
 import { RESTORE_SCOPE, useRestore } from './use-restore.ts';
 
-/** What can be done with the spools that are selected, shown or not. `shown` are the ids of the list, in its order. */
+/**
+ * Bulk actions for the selected spools, including any hidden by filters. `shown` lists the visible ids in
+ * order.
+ */
 export function SelectedBar({ shown }: Readonly<{ shown: readonly string[] }>) {
   const { t, number } = useWords();
   const ids = useSpoolList(({ selection }) => selection.ids);

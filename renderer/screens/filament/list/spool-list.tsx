@@ -12,7 +12,7 @@ import { ListFilters } from './list-filters.tsx';
 import { SelectedBar } from './selected-bar.tsx';
 import { SpoolTable } from './spool-table.tsx';
 
-/** All spools as a table: filtered, sorted, and many changed at once. */
+/** A table of all spools with filtering, sorting and bulk actions. */
 export const SpoolList = memo(function SpoolList({
   filter: { search, retired },
 }: Readonly<{ filter: FilamentFilter }>) {
@@ -25,7 +25,6 @@ export const SpoolList = memo(function SpoolList({
     [spools, filaments, filter, search, retired, order],
   );
   const shown = useMemo(() => entries.map(({ spool }) => spool.id), [entries]);
-  // Another list begins at its top, with its first rows only.
   return (
     <section
       className="spool-list"
@@ -44,7 +43,7 @@ export const SpoolList = memo(function SpoolList({
   );
 });
 
-/** In text fields the keys are for the text. */
+/** Text fields keep their own shortcuts. */
 function isTyping(target: EventTarget): boolean {
   return target instanceof HTMLElement && target.matches('input:not([type="checkbox"]), select, textarea');
 }

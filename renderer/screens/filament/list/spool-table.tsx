@@ -12,7 +12,7 @@ import type { Choose } from './list-row.tsx';
 
 type SpoolTableProps = Readonly<{
   entries: readonly SpoolEntry[];
-  /** Their ids. */
+  /** The ids of `entries`. */
   shown: readonly string[];
   order: SpoolOrder;
 }>;
@@ -24,7 +24,7 @@ export function SpoolTable({ entries, shown, order }: SpoolTableProps) {
   useEffect(() => {
     latest.current = shown;
   }, [shown]);
-  // The same for all rows and always: none is drawn anew because the list is another one.
+  // A stable callback, so rows do not re-render when the list changes.
   const choose: Choose = useCallback((id, range) => {
     select((selection) => (range ? rangeTo(selection, id, latest.current) : toggled(selection, id)));
   }, []);
@@ -67,7 +67,7 @@ const ROW_HEIGHT = 46;
 
 const spoolId = ({ spool }: SpoolEntry) => spool.id;
 
-/** Up and down from box to box; with Shift the selection goes with it. */
+/** Arrow keys move between checkboxes; Shift extends the selection. */
 function walk(event: React.KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   const box = event.target;

@@ -8,10 +8,10 @@ import { dismissNotice } from '../../../store/notices.ts';
 import { forEach } from '../../../view/many-spools.ts';
 import { outcomeWords } from '../../../view/outcome.ts';
 
-/** Where it is said what became of it. */
+/** Notice scope for restore errors. */
 export const RESTORE_SCOPE = 'spools';
 
-/** Brings spools back, all or none; whether that is under way, and how it is begun. */
+/** Restores retired spools atomically. Returns `[busy, restore]`. */
 export function useRestore(): readonly [boolean, (ids: readonly string[]) => void] {
   const commander = useCommander();
   const words = useWords();
@@ -26,7 +26,7 @@ export function useRestore(): readonly [boolean, (ids: readonly string[]) => voi
     if (outcome.kind === 'accepted') return;
     const { refusal } = outcome.kind === 'refused' ? outcome : { refusal: null };
     const text =
-      // A spool whose filament is retired is refused for that one: say which spool it was.
+      // The refusal may only name a retired filament, so add the spool's id.
       refusal?.code === 'inBatch'
         ? words.t('filament.many.refusedFor', {
             id: ids[refusal.params.at] ?? '',
